@@ -1,5 +1,47 @@
 // A forked process that runs one batch of seeds after another, and sends back an answer for each
 // seed.
+//
+// The Raft under test may crash, exit, or loop without end, and a search must go on and name the
+// seed. So all runs happen in workers, and the main process only watches. This comment describes
+// the whole scheme: Pool (pool.hpp) deals out the seeds, and run_campaign() takes the results.
+//
+// Order. The pool cuts the seeds into batches of at most 16 consecutive ones, and starts a worker
+// for each batch, `--jobs` at a time. A worker answers after each seed. The pool returns outcomes
+// only from its oldest batch, and later batches keep theirs until it is their turn. So the results
+// come in the order of the seeds, for any number of jobs. The pool holds at most 16 batches per
+// job, so behind one very slow seed, the other workers finally run out of work.
+//
+// Crashes. Before each event, a worker notes its Activity in memory that the main process shares.
+// If it dies, the pool first reads the answers that it had sent. The first seed without an answer
+// then gets a Death as its outcome, and a new worker takes the rest of the batch. No answered seed
+// runs again. A Death becomes a failure of the Raft (death_finding.cpp), with one exception. A
+// SIGKILL that we didn't send probably means that memory ran out, so run_campaign() tries that seed
+// once more, alone. If it is killed again, it has no result, which is an internal error.
+//
+// Hangs. The limits apply to one event, so a run may take any time while its events keep ending.
+// An event may use 10 s of processor time, or sleep for 3 s. Waiting for a free core is neither. A
+// program that the worker has started may use 60 s. At a limit, the pool kills the worker and its
+// programs, and goes on as after a crash. But a sleep may be the fault of a busy machine, so such a
+// seed gets a second try in a new worker, and only that one counts. A busy loop gets none. No limit
+// applies while a program starts, or while Whitewater judges a run that has ended.
+//
+// Signals. Ctrl-C reaches all processes at once, but workers ignore SIGINT, SIGTERM, and SIGHUP.
+// The main process sets a flag in the shared memory instead, and each run ends after its current
+// event. A worker that is still simulating a second later is killed. Both kinds of run count as
+// interrupted, and not as failures. A second Ctrl-C ends the main process at once. Whenever that
+// process dies, the kernel kills its workers.
+//
+// For example, two jobs run the batches 1-16 and 17-32 of a long search:
+//
+//   1. Worker B answers 17 to 32 and ends, and worker C starts on 33-48. The answers of B wait.
+//   2. Worker A answers 1 to 4, which the pool returns at once. With seed 5, n2 has a segfault.
+//   3. Seed 5 gets a Death that names n2 and the event. Worker D starts on 6-16.
+//   4. With seed 9, n1 waits for a lock. After 3 s, D is killed, and worker E starts on 9-16.
+//   5. Seed 9 sleeps again, so it fails as a hang. Worker F runs 10-16, and then 17 is returned.
+//
+// If the adapter is a separate program, workers outlive their batches (persistent_workers.hpp), and
+// a pool may cancel a batch that it no longer needs. A worker that dies in a canceled batch is
+// replaced, and no seed gets the blame.
 #pragma once
 
 #include <poll.h>
