@@ -59,11 +59,12 @@ void pass_on_output(const Outcome& outcome, const Guest* guest) {
 ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
                                   const SimulationOptions& options,
                                   scenarios::SeparationScope reach) {
-    const auto attempt = [&](const scenarios::RunOptions& again) {
+    const auto attempt = [&](const scenarios::RunOptions& attempt_options) {
         ScenarioAnswer answer = answer_of(outcome);
-        answer.ingredients = recover_lost_findings(
-            scenario, again, {0, scenario.setup.seed, options.is_interrupted}, answer.result);
-        judge_for(again).conclude(answer.result);
+        answer.ingredients =
+            recover_lost_findings(scenario, attempt_options,
+                                  {0, scenario.setup.seed, options.is_interrupted}, answer.result);
+        judge_for(attempt_options).conclude(answer.result);
         return answer;
     };
     return run_and_separate_failures(attempt, run_options(options), reach);
@@ -73,9 +74,9 @@ ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Out
 // would get their own entries and folders. `test` keeps them, because it must list all that would
 // fail once the graver failures are marked as known.
 void drop_lesser_advice(ScenarioAnswer& answer) {
-    std::erase_if(answer.failures, [&answer](const scenarios::FailedRun& each) {
-        return each.finding.gravity == raft::Gravity::advice &&
-               !ids_of(each).contains(answer.result.findings.front().id);
+    std::erase_if(answer.failures, [&answer](const scenarios::FailedRun& failed) {
+        return failed.finding.gravity == raft::Gravity::advice &&
+               !ids_of(failed).contains(answer.result.findings.front().id);
     });
 }
 
@@ -89,21 +90,28 @@ unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
     return static_cast<unsigned>((std::min(runs, plenty) + runs_per_worker - 1) / runs_per_worker);
 }
 
+// Returns the pool for the campaign's runs. It uses the persistent workers, if the options have
+// any.
 Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
-    PoolOptions how{
+    PoolOptions pool_options{
         .jobs = options.jobs,
         .is_interrupted = options.is_interrupted,
         .report = campaign.show_progress,
         .report_slow = [&campaign](const SlowSeed& slow) { report_slow_seed(campaign, slow); }};
-    if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, how};
+    if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, pool_options};
     options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
-    how.jobs_at_first = workers_worth_starting(campaign.work);
-    return {campaign.work, *options.persistent_workers, how};
+    pool_options.jobs_at_first = workers_worth_starting(campaign.work);
+    return {campaign.work, *options.persistent_workers, pool_options};
 }
 
 }  // namespace
 
-void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options, Summary& summary) {
+// Takes each outcome from the pool, completes it, and passes it to `campaign.take`, which says how
+// to go on. Completing it may take further runs: to retry a seed that was killed from outside, to
+// recover the findings before a crash, and to confirm a new failure in a process of its own.
+// workers/worker.hpp explains how the seeds get to the workers.
+void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
+                  Summary& summary) {
     Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
@@ -126,10 +134,12 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         result.seed = run.seed;
         result.raft = options.raft();
         if (!result.findings.empty() && !is_inconclusive(result)) {
-            if (!outcome->is_alone && !confirmed.contains({run.scenario, result.findings[0].id}))
+            const std::string& id = result.findings[0].id;
+            if (!outcome->is_alone && !confirmed.contains({run.scenario, id}))
                 confirm_in_new_process({campaign.scenario_of(run)},
                                        {run_options(options), options.twice},
                                        {0, run.seed, options.is_interrupted}, result);
+            // The confirmation may have put another finding first.
             confirmed.emplace(run.scenario, result.findings[0].id);
         }
         if (answer.failures.empty() || depends_on_earlier_runs(result))

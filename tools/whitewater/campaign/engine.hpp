@@ -18,8 +18,8 @@ struct CampaignRequest {
     std::vector<SeedRange> work;
     WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
-    std::function<AfterRun(const RunId&, ScenarioAnswer)>
-        take;  // gets each result, even after Ctrl-C
+    // Gets each result, even after Ctrl-C.
+    std::function<AfterRun(const RunId&, ScenarioAnswer)> take;
     std::function<void(const Activity&)> show_progress;
     // Translates a seed and a scenario of `work` into the real ones. A search needs this, because
     // its `work` numbers the runs instead of naming their seeds.
@@ -35,6 +35,7 @@ struct CampaignRequest {
 // A run whose worker was killed from outside is tried once more. The first failure with each ID is
 // repeated in a new process, to see that it doesn't depend on earlier runs. The summary gets the
 // time that the runs took.
-void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options, Summary& summary);
+void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
+                  Summary& summary);
 
 }  // namespace whitewater::tools

@@ -21,6 +21,7 @@ bool counts_statements(const SimulationOptions& options) {
     return options.guest != nullptr && options.guest->built();
 }
 
+// Returns the task of `runs`, which also saves its coverage in the folder `counters` if it can.
 WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
     // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
@@ -33,19 +34,22 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
     const Result<std::string> text =
         report_coverage(*guest.built(), folder.counters_folder(), folder.coverage_file());
     if (!text) return print_unwritten("--coverage: " + text.errors().front().message);
-    for (const std::string_view each : lines_of(text.value())) digest.notes.emplace_back(each);
+    for (const std::string_view line : lines_of(text.value())) digest.notes.emplace_back(line);
 }
 
 }  // namespace
 
+// Executes the runs of `explore` that the folder hasn't logged, groups their failures by cause, and
+// prints and saves the report. If the time limit or Ctrl-C ends the search early, the report has
+// the command that resumes it. Returns the exit code.
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options) {
     const SearchSource source(plan, folder.path(), &runs);
-    PipelineOptions how{.has_fixed_folder_names = true};
-    how.is_resumed = folder.has_plan();
-    how.shrinks = options.shrinks;
-    how.page.emplace(folder.page_file(), PageFile::Name::by_default);
-    Pipeline pipeline(plan, source, how);
+    PipelineOptions pipeline_options{.has_fixed_folder_names = true};
+    pipeline_options.is_resumed = folder.has_plan();
+    pipeline_options.shrinks = options.shrinks;
+    pipeline_options.page.emplace(folder.page_file(), PageFile::Name::by_default);
+    Pipeline pipeline(plan, source, pipeline_options);
     Summary& summary = pipeline.summary();
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
@@ -54,13 +58,13 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     const WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task, pipeline)) return *code;
-    const std::string resume =
+    const std::string resume_command =
         fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
                     options.guest ? " " + options.guest->option() : "");
     if (pipeline.unshrunk() > 0 && !options.is_interrupted())
         print_err(
             "the time is up, so {} of the failures aren't shrunk; to shrink them, run\n  {}\n",
-            pipeline.unshrunk(), resume);
+            pipeline.unshrunk(), resume_command);
     const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
     summary.list_causes(listed_causes(pipeline.find_causes(has_time), summary));
     if (!search.is_complete())
@@ -68,7 +72,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                                "go on with --resume");
 
     Digest digest = summary.digest();
-    if (!search.is_complete()) digest.next = next_step("go on", resume);
+    if (!search.is_complete()) digest.next = next_step("go on", resume_command);
     if (options.has_coverage && counts_statements(options))
         add_coverage(*options.guest, folder, digest);
     if (options.has_coverage) digest.notes.push_back(search.situations().text());

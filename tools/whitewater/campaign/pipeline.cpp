@@ -48,6 +48,8 @@ void Pipeline::admit_further(FailedRun failed) {
     summary_.add_failure(failed);
 }
 
+// Gives the failure a folder, and queues it for saving, if it is the first with its ID and its
+// symptom. With fixed names, a later failure gets the name of a folder, too, but isn't saved.
 void Pipeline::queue_if_first(FailedRun& failed) {
     if (failed.is_kept) return;
     const auto [first, is_first] = first_folders_.try_emplace(
@@ -75,14 +77,17 @@ std::string Pipeline::unused_folder(const FailedRun& failed) {
     return unused_folder(failed, source_.folder_for(failed.finding));
 }
 
+// Reserves and returns the first of `stem`, `stem`-2, and so on that is free. After --resume, a
+// folder that an earlier process saved for the same ID counts as free.
 std::string Pipeline::unused_folder(const FailedRun& failed, const std::string& stem) {
-    const auto is_its_own = [&](const FailureFolder& folder) {
+    const auto is_of_same_failure = [&](const FailureFolder& folder) {
         const Result<SavedVerdict> saved = read_verdict(folder);
         return options_.is_resumed && saved && saved.value().id == failed.finding.id;
     };
     for (int number = 1; !stem.empty(); ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
-        if ((!folder.has(".") || is_its_own(folder)) && taken_folders_.insert(folder.path()).second)
+        if ((!folder.has(".") || is_of_same_failure(folder)) &&
+            taken_folders_.insert(folder.path()).second)
             return folder.path();
     }
     return {};
@@ -126,24 +131,27 @@ bool Pipeline::is_finished(const FailedRun& failed) const {
     return options_.is_resumed && FailureFolder(failed.folder).has(last);
 }
 
+// Saves the queued failures, except those that an earlier process has finished. The first with each
+// ID is also queued for shrinking. Returns the failures that it hasn't skipped.
 std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
-    std::vector<FailedRun> saved = std::exchange(unsaved_, {});
-    std::erase_if(saved, [this](const FailedRun& each) {
-        const bool is_first = queued_ids_.insert(each.finding.id).second;
-        if (is_finished(each)) return true;
-        if (is_first && options_.shrinks && can_shrink(each.finding.verdict) &&
-            !each.folder.empty())
-            unshrunk_.emplace(urgency_of(each.finding), each);
-        return false;
-    });
-    for (const FailedRun& each : saved)
-        if (!each.folder.empty()) save(each, found);
+    std::vector<FailedRun> saved;
+    for (FailedRun& failed : std::exchange(unsaved_, {})) {
+        const bool is_first_with_id = queued_ids_.insert(failed.finding.id).second;
+        if (is_finished(failed)) continue;
+        const bool is_shrinkable =
+            options_.shrinks && can_shrink(failed.finding.verdict) && !failed.folder.empty();
+        if (is_first_with_id && is_shrinkable)
+            unshrunk_.emplace(urgency_of(failed.finding), failed);
+        saved.push_back(std::move(failed));
+    }
+    for (const FailedRun& failed : saved)
+        if (!failed.folder.empty()) save(failed, found);
     return saved;
 }
 
 void Pipeline::save_and_announce(const RunResult* found) {
-    for (const FailedRun& each : save_new(found)) {
-        announce(each);
+    for (const FailedRun& failed : save_new(found)) {
+        announce(failed);
         write_page();
     }
 }
@@ -170,16 +178,19 @@ void Pipeline::announce(const FailedRun& failed, const char* opening) {
     last_announced_id_ = failed.finding.id;
 }
 
+// Writes the few files that repeat a failure into its folder. The report is slow to make, so
+// add_report() writes it later. `found` is the result of the latest run, or null. If that isn't
+// about this failure, the run is repeated.
 void Pipeline::save(const FailedRun& failed, const RunResult* found) {
     if (examples_.contains(failed.folder)) return;
     Example& example = example_of(failed);
     const scenarios::Scenario& scenario = example.scenario;
     // Saving would remove a shrunk scenario, which somebody may have edited.
     const FailureFolder folder(failed.folder);
-    if (folder.has(failure_files::shrunk) ||
-        (options_.is_resumed && folder.has(failure_files::report) &&
-         has_scenario_of(folder, failed)))
-        return;
+    if (folder.has(failure_files::shrunk)) return;
+    const bool was_saved_before_resume =
+        options_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed);
+    if (was_saved_before_resume) return;
     const SimulationOptions options = outlasting_interrupts(example.options);
     const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
     RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
@@ -209,19 +220,22 @@ void Pipeline::add_report(const std::string& folder) {
 }
 
 void Pipeline::add_reports() {
-    for (const auto& each : examples_) add_report(each.first);
+    for (const auto& [folder, example] : examples_) add_report(folder);
 }
 
 void Pipeline::shrink_most_severe() {
     const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
     const std::string& id = failed.finding.id;
     line_.clear();
-    if (std::exchange(last_announced_id_, id) != id && example_of(failed).options.verbose &&
-        options_.has_causes)
+    const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
+    if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
         print_err("shrinking {}\n", id);
     shrink(failed);
 }
 
+// Shrinks a saved failure, and adds the result to its folder. If the failure only breaks a rule, it
+// also searches for harm that this leads to. Each folder is tried only once. The original run gets
+// its report first, because shrinking may fail or be interrupted.
 void Pipeline::shrink(const FailedRun& failed) {
     const FailureFolder folder(failed.folder);
     if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
@@ -249,6 +263,10 @@ void Pipeline::note_recording_error(const WorkerFolderWriter& writer) {
         summary_.add_problem(*writer.recording_error());
 }
 
+// Groups the failed runs by cause. To tell causes apart, the grouping needs a shrunk example of
+// each, so `folder_of` saves and shrinks one on demand. Without time for that, or in `merge`, which
+// can't repeat runs, it makes do with the folders that exist. At last, each example gets its
+// report.
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     const auto folder_of = [&](FailedRun failed) {
         if (!source_.can_repeat()) return FailureFolder(failed.folder);
@@ -264,14 +282,14 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
         }
         return FailureFolder(failed.folder);
     };
+    const bool prefers_saved = options_.has_fixed_folder_names || !has_time();
     std::vector<FoundCause> causes =
         causes_in(summary_, folder_of,
-                  options_.has_fixed_folder_names || !has_time() ? ExamplePreference::saved
-                                                                 : ExamplePreference::short_runs);
+                  prefers_saved ? ExamplePreference::saved : ExamplePreference::short_runs);
     if (!source_.can_repeat()) return causes;
-    for (const FoundCause& each : causes) {
-        add_report(each.folder.path());
-        save_cause(each);
+    for (const FoundCause& cause : causes) {
+        add_report(cause.folder.path());
+        save_cause(cause);
     }
     return causes;
 }

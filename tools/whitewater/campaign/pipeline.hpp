@@ -49,8 +49,8 @@ class Pipeline final : public RunCounter {
     void count(RunRecord record) override;
     // Gives each failure its run, and the command that repeats it.
     void label_failures(RunRecord& record) const;
-    // Adds the run to the summary. Queues a failure for save_new() if its ID is new, or the ID of
-    // the finding with which it began.
+    // Adds the run to the summary. Queues a failure for save_new() if no earlier one had both its
+    // ID and the same first finding.
     void admit(RunRecord record);
     // Does the same for one more failure of a run that has already been counted as failed.
     void admit_further(scenarios::FailedRun failed);
@@ -66,12 +66,12 @@ class Pipeline final : public RunCounter {
     // Returns true if admit() has had a failure with this ID that began in the same way.
     bool has_saved_one_like(const scenarios::FailedRun& failed) const;
 
-    // These are for a failure that doesn't count for the verdict, such as one that may be older
-    // than the change under test. It gets no report.
+    // The next three functions are for a failure that doesn't count for the verdict, such as one
+    // that may be older than the change under test. It gets no report.
 
     // Reserves a folder whose path begins with `stem`.
     std::string unused_folder(const scenarios::FailedRun& failed, const std::string& stem);
-    // Replaces what `failed.folder` has.
+    // Saves the failure in `failed.folder`, in place of any earlier one.
     void save_without_counting(const scenarios::FailedRun& failed);
     void discard(const std::string& folder);
 

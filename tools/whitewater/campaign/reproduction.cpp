@@ -41,6 +41,8 @@ std::string command_to_replay(const SimulationOptions& options, const std::strin
                        raft_option_text(options));
 }
 
+// Returns the command for one run of a search. It needs `explore` if the scenario is drawn from the
+// seed or is the planned failure, and `run` otherwise.
 std::string command_to_repeat(const Plan& plan, const RunId& run,
                               const std::set<std::string>& known) {
     const bool is_planned = plan.is_planned_failure(run);

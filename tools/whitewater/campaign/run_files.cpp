@@ -35,8 +35,8 @@ void write(const std::string& name, std::string_view contents, const std::string
 
 // Writes the Raft's standard error to TRACE.stderr, unless the trace goes to a device or a pipe.
 void write_standard_error(const std::string& trace_file, const std::string& text) {
-    std::error_code none;
-    const auto type = std::filesystem::symlink_status(trace_file, none).type();
+    std::error_code ignored;
+    const auto type = std::filesystem::symlink_status(trace_file, ignored).type();
     const bool is_file = type == std::filesystem::file_type::regular ||
                          type == std::filesystem::file_type::not_found;
     if (!text.empty() && !trace_file.empty() && trace_file != "-" && is_file)
@@ -68,15 +68,15 @@ bool has_same_failure(const sim::Trace& trace, const RunResult& result) {
 // Returns a name such as "stale read", or "" if the verdict or the check says the same.
 std::string added_name(const scenarios::Finding& finding) {
     const std::string name = common_name(finding);
-    const bool is_said = finding.verdict == scenarios::Verdict::expectation ||
-                         name == name_of(finding.verdict) || has_any(finding.name, {name});
-    return is_said ? "" : name;
+    const bool is_redundant = finding.verdict == scenarios::Verdict::expectation ||
+                              name == name_of(finding.verdict) || has_any(finding.name, {name});
+    return is_redundant ? "" : name;
 }
 
 // Returns the lines of the short explanation.
 std::string account_of(const RunResult& result, const sim::Trace& trace,
-                       const kv::Explanation& story, const RunCommandOptions& options) {
-    auto opening = short_explanation(result.findings, trace, story);
+                       const kv::Explanation& explanation, const RunCommandOptions& options) {
+    auto opening = short_explanation(result.findings, trace, explanation);
     if (options.explain) {
         // The cause follows under its own heading.
         opening = {opening.losses, opening.hints};
@@ -111,10 +111,13 @@ bool RunFiles::should_write(Rank rank) const {
     return are_wanted() && (!written_.has_value() || *written_ < rank);
 }
 
+// Writes the files that --trace and --html ask for, from a recording of this run. `reproduction` is
+// the command that repeats it. `rank` says why this run was chosen, so that only a more important
+// run replaces its files.
 void RunFiles::write(std::size_t scenario, const RunResult& result, const std::string& reproduction,
                      Rank rank) {
     written_ = rank;
-    const std::string run = run_text(options_.scenarios[scenario], result, rank);
+    const std::string run_remark = run_text(options_.scenarios[scenario], result, rank);
     write_standard_error(options_.trace_file, result.standard_error);
     const Bytes& trace = binary({result.seed, scenario});
     if (trace.empty()) {
@@ -123,12 +126,13 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
         return;
     }
     if (!options_.trace_file.empty())
-        write_trace(trace, fmt::format("{}{} events", run, result.figures.records));
+        write_trace(trace, fmt::format("{}{} events", run_remark, result.figures.records));
     if (options_.html_file.empty()) return;
     const sim::Trace events = trace_in(trace);
     const ReplayReport report =
         replay_report_of(events, result, explanation_of(events), reproduction);
-    tools::write(options_.html_file, replay_page(trace, report), run + "open it in a browser");
+    tools::write(options_.html_file, replay_page(trace, report),
+                 run_remark + "open it in a browser");
 }
 
 void RunFiles::write_trace(const Bytes& trace, const std::string& remark) const {
@@ -166,7 +170,7 @@ kv::Explanation explanation_of(const sim::Trace& trace) {
 RunResult without_verbose_details(RunResult result) {
     result.exemptions.clear();
     if (!result.stacks.empty()) result.stacks = "--verbose lists them";
-    for (scenarios::Finding& each : result.findings) each.signature = each.id;
+    for (scenarios::Finding& finding : result.findings) finding.signature = finding.id;
     return result;
 }
 
@@ -181,26 +185,30 @@ void RunFiles::explain(scenarios::RunId run) {
                             title_of_explanation(!trace->findings.empty())));
 }
 
+// Prints a failed run: its findings, how it came about, and the command that repeats it. The
+// explanation needs a trace, so the run is repeated if --explain asks for that, or if it is cheap.
+// An explanation that nobody asked for is left out if the repetition has failed differently.
 void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
                              const std::string& command) {
     const scenarios::RunId run{result.seed, scenario};
     const scenarios::Finding& first = result.findings.front();
     sim::Trace trace;
-    kv::Explanation story;
+    kv::Explanation explanation;
     if ((options_.explain || is_worth_recording(result)) && !binary(run).empty()) {
         trace = trace_in(binary(run));
-        if (options_.explain || has_same_failure(trace, result)) story = explanation_of(trace);
+        if (options_.explain || has_same_failure(trace, result))
+            explanation = explanation_of(trace);
     }
     scenarios::FailureWords words{added_name(first), ""};
     if (!options_.verbose && !gravity_of(first).empty()) {
-        words.account = account_of(result, trace, story, options_);
+        words.account = account_of(result, trace, explanation, options_);
         words.stack = short_stack(result);
     }
     print_wrapped(failure_lines_with(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
-        print_lines(to_text(story, trace, title_of_explanation(true)));
+        print_lines(to_text(explanation, trace, title_of_explanation(true)));
     else if (options_.verbose)
-        print_lines(cause_lines(story, trace));
+        print_lines(cause_lines(explanation, trace));
     print_wrapped("reproduce with\n  " + command + "\n");
 }
 

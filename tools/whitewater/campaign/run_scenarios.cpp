@@ -31,7 +31,7 @@ namespace {
 RunResult without_skipped(RunResult result) {
     std::vector<scenarios::Exemption> skipped;
     exempt_skipped(result.skipped, skipped);
-    for (const scenarios::Exemption& each : skipped) std::erase(result.exemptions, each);
+    for (const scenarios::Exemption& exemption : skipped) std::erase(result.exemptions, exemption);
     return result;
 }
 
@@ -45,6 +45,8 @@ class Runner final : RunSource {
   public:
     explicit Runner(const RunCommandOptions& options) : options_(options) {}
 
+    // Runs all seeds of all scenarios, shrinks the saved failures, prints the summary, and returns
+    // the exit code.
     int run_all() {
         announce();
         if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_);
@@ -102,6 +104,8 @@ class Runner final : RunSource {
         return has_many_runs() ? without_skipped(result) : result;
     }
 
+    // Returns the request for all seeds of each scenario, whose results go to take(). A single run
+    // is recorded at once if its trace will be needed, which saves repeating it.
     CampaignRequest campaign() {
         std::vector<SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
@@ -109,7 +113,7 @@ class Runner final : RunSource {
         ScenarioTask task{run_options(options_), options_.twice};
         task.is_recorded = !has_many_runs() && (files_.are_wanted() || options_.explain);
         task.reach = scenarios::SeparationScope::as_run;
-        CampaignRequest all{
+        CampaignRequest request{
             work, task_of(options_.scenarios, task),
             [this](const RunId& run) { return scenario_of(run); },
             [this](const RunId&, ScenarioAnswer answer) { return take(std::move(answer)); },
@@ -118,8 +122,8 @@ class Runner final : RunSource {
                                           to_text(activity.now), activity.steps, name()));
             }};
         // With hashicorp/raft on a busy machine, four scenarios of @all take 5 to 30 seconds.
-        if (prints_only_summary()) all.slow_run_after = std::chrono::minutes(1);
-        return all;
+        if (prints_only_summary()) request.slow_run_after = std::chrono::minutes(1);
+        return request;
     }
 
     Scenario scenario_of(const RunId& run) const {
@@ -134,7 +138,7 @@ class Runner final : RunSource {
         return seeds_of(0).first != seeds_of(0).last || options_.scenarios.size() > 1;
     }
 
-    // These are about the scenario whose runs are being printed.
+    // The next functions describe the scenario whose runs are being printed.
     const Scenario& scenario() const { return options_.scenarios[current_]; }
     const std::string& name() const { return scenario().source.file; }
     Seeds seeds() const { return seeds_of(current_); }
@@ -160,6 +164,8 @@ class Runner final : RunSource {
             print_err("{}: {}\n", name(), to_text(seeds()));
     }
 
+    // Handles the result of the next run, and returns how to go on. After a scenario's last run, it
+    // prints that scenario's conclusion.
     AfterRun take(ScenarioAnswer answer) {
         const RunResult& result = answer.result;
         const bool is_interrupted = result.verdict == Verdict::interrupted;
@@ -171,7 +177,8 @@ class Runner final : RunSource {
         if (is_interrupted) return interrupt(result);
         count(answer);
         // Without --seeds, one run that finds the bug is enough for a 'must violate' scenario.
-        if (result.seed != seeds().last && (!first_expected_ || options_.seeds)) {
+        const bool has_found_expected = first_expected_ && !options_.seeds;
+        if (result.seed != seeds().last && !has_found_expected) {
             show_progress(name());
             return AfterRun::run;
         }
@@ -193,19 +200,23 @@ class Runner final : RunSource {
         return AfterRun::nothing;
     }
 
+    // Adds a run to the summary, and saves its new failures. Only the scenario's first failure with
+    // each ID is printed in full, because many seeds may fail alike. It also notes the first run
+    // that shows the violation which a `must violate` scenario expects.
     void count(const ScenarioAnswer& answer) {
         const RunResult& result = answer.result;
         RunRecord record = record_of({result.seed, current_}, answer);
         if (expects_violation()) excuse_expected(scenario(), record.result);
-        const bool is_new =
+        const bool has_new_id =
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
         pipeline_.count(record);
         const std::vector<scenarios::FailedRun> saved = pipeline_.save_new(&result);
         pipeline_.add_reports();
-        for (const scenarios::FailedRun& each : saved) {
+        for (const scenarios::FailedRun& failed : saved) {
             // Announce the failure only if the run isn't printed below with all its findings.
-            if (prints_only_summary() || (!is_new && !options_.json)) pipeline_.announce(each);
-            if (const FailureFolder folder(each.folder); folder.is_complete())
+            if (prints_only_summary() || (!has_new_id && !options_.json))
+                pipeline_.announce(failed);
+            if (const FailureFolder folder(failed.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(failure_files::report));
         }
         if (options_.json) print_json(result);
@@ -213,7 +224,7 @@ class Runner final : RunSource {
             first_expected_ = result;
             write_files(result, RunFiles::Rank::shows_the_bug);
         }
-        if (!is_new) return;
+        if (!has_new_id) return;
         write_files(result, RunFiles::Rank::failed);
         if (next_command_.empty()) next_command_ = next_after(result);
         progress_.clear();
@@ -222,8 +233,9 @@ class Runner final : RunSource {
         flush_output();  // before the next messages on standard error
     }
 
-    // One unsaved vote may end in two leaders with seed 3, and in nothing worse with seed 1. Both
-    // begin with the same broken rule, so only the first such run is explained.
+    // Prints a failed run. A vote that isn't saved may end in two leaders with seed 3, and in
+    // nothing worse with seed 1. Both begin with the same broken rule, so only the first such run
+    // is explained.
     void print_failure(const RunResult& result) {
         const std::string rule = first_hazard_in(result);
         const auto [first, is_first] = first_seeds_.try_emplace({current_, rule}, result.seed);
@@ -236,12 +248,13 @@ class Runner final : RunSource {
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
-        if (has_many_runs() == (rank == RunFiles::Rank::the_only_one) || !files_.should_write(rank))
-            return;
+        const bool fits_campaign = has_many_runs() != (rank == RunFiles::Rank::the_only_one);
+        if (!fits_campaign || !files_.should_write(rank)) return;
         progress_.clear();
         files_.write(current_, result, reproduction(result), rank);
     }
 
+    // Returns the command to suggest after a failure: first --explain, and after that `shrink`.
     std::string next_after(const RunResult& failed) const {
         if (!options_.explain && options_.scenarios.size() == 1) return advice_to_explain;
         if (!options_.explain) return next_step_to_explain(reproduction(failed));
@@ -270,7 +283,9 @@ class Runner final : RunSource {
         print_json_lines(json_line(first));
     }
 
-    // Reports on the scenario after its last run.
+    // Prints the conclusion of the current scenario, after its `last` run. Several runs get a line
+    // with their totals. A single run gets its own details, unless it has failed, because then
+    // count() has printed them.
     void conclude(const RunResult& last) {
         progress_.clear();
         const bool is_interrupted = last.verdict == Verdict::interrupted;
@@ -280,35 +295,47 @@ class Runner final : RunSource {
         } else if (!prints_runs()) {
             return;
         } else if (tally().runs > 1 || is_interrupted) {
-            const char* verdict = is_interrupted        ? "interrupted"
-                                  : tally().passed == 0 ? "skipped"
-                                                        : "passed";
-            print_out("{}{}  {}  {}{}{}: {} passed, {} failed{}\n",
-                      tally().failed > 0 ? "FAILED" : verdict, unchecked_recovery(scenario()),
-                      name(), to_text(seeds()), plan_.raft_title.empty() ? "" : "  ",
-                      plan_.raft_title, tally().passed, tally().failed,
-                      ended_by_known_text(tally()));
-            for (const std::string& warning : tally().warnings)
-                if (warning.starts_with(scenarios::adapter_warning_prefix))
-                    print_out("  warning: {}\n", printable(warning));
-                else
-                    print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
+            print_totals(last);
         } else if (is_inconclusive(last)) {
             print_out("skipped  {}  seed {}: {}\n", name(), last.seed,
                       last.findings.front().sentence);
         } else if (tally().failed == 0) {
-            print_out("{}\n", headline(scenario(), last));
-            if (prints_details())
-                print_wrapped(details(to_print(last), files_.wording()));
-            else if (!options_.quiet)
-                for (const std::string& each : last.warnings)
-                    print_out("  warning: {}\n", printable(each));
-            files_.explain({last.seed, current_});
+            print_passed_run(last);
         } else {
-            for (const std::string& each : last.warnings)
-                if (each.starts_with(scenarios::adapter_warning_prefix))
-                    print_out("warning: {}\n", printable(each));
+            for (const std::string& warning : last.warnings)
+                if (warning.starts_with(scenarios::adapter_warning_prefix))
+                    print_out("warning: {}\n", printable(warning));
         }
+    }
+
+    // Prints how many runs of the current scenario have passed and failed, and their warnings.
+    void print_totals(const RunResult& last) {
+        const char* verdict = "passed";
+        if (tally().failed > 0)
+            verdict = "FAILED";
+        else if (last.verdict == Verdict::interrupted)
+            verdict = "interrupted";
+        else if (tally().passed == 0)
+            verdict = "skipped";
+        print_out("{}{}  {}  {}{}{}: {} passed, {} failed{}\n", verdict,
+                  unchecked_recovery(scenario()), name(), to_text(seeds()),
+                  plan_.raft_title.empty() ? "" : "  ", plan_.raft_title, tally().passed,
+                  tally().failed, ended_by_known_text(tally()));
+        for (const std::string& warning : tally().warnings)
+            if (warning.starts_with(scenarios::adapter_warning_prefix))
+                print_out("  warning: {}\n", printable(warning));
+            else
+                print_out("  warning, in all {} runs: {}\n", tally().runs, warning);
+    }
+
+    void print_passed_run(const RunResult& result) {
+        print_out("{}\n", headline(scenario(), result));
+        if (prints_details())
+            print_wrapped(details(to_print(result), files_.wording()));
+        else if (!options_.quiet)
+            for (const std::string& warning : result.warnings)
+                print_out("  warning: {}\n", printable(warning));
+        files_.explain({result.seed, current_});
     }
 
     void conclude_unmet() {

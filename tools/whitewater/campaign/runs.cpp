@@ -124,7 +124,7 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
 // An adapter saves its counters after each run, because the next one may kill it. A program learns
 // the folder before its first run, so that it can also save them when it panics.
 WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
-                     const std::string& counters) {
+                           const std::string& counters) {
     return [task, guest, counters](const Assignment& assignment) {
         if (guest->is_program() && activity().program == Activity::Program::none)
             guest->save_coverage(counters);

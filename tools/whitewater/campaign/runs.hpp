@@ -49,7 +49,7 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 // Returns a task that also lets the guest save its coverage in the folder `counters`.
 WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
-                     const std::string& counters);
+                           const std::string& counters);
 
 class Runs {
   public:

@@ -20,11 +20,14 @@ constexpr Duration delay_before_reports = seconds(60);
 // before it first loses a write, and shrinking those would use up the default minute. So a campaign
 // with a limit of time first searches for this long, and then shrinks the gravest failure first.
 constexpr Duration head_start_of_search = seconds(60);
-constexpr Duration shrink_grace_period =
-    seconds(20);  // how long after --for a shrink may still begin
+// How long after the time of --for a shrink may still begin.
+constexpr Duration shrink_grace_period = seconds(20);
 
 }  // namespace
 
+// Counts the runs that the folder has logged, finishes their failures, and then executes the rest
+// of the plan. So a resumed search ends like one that never stopped. The workers get positions in
+// the plan in place of seeds. Returns an exit code only if the folder can't be read or written.
 std::optional<int> ResumableSearch::run(const WorkerTask& task, RunCounter& next_stage) {
     next_stage_ = &next_stage;
     const Result<ShardProgress> earlier =
@@ -40,22 +43,23 @@ std::optional<int> ResumableSearch::run(const WorkerTask& task, RunCounter& next
     print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
               plan_.lasting ? " for " + to_text(*plan_.lasting) : "", folder_.path());
     pipeline_.write_page();
-    CampaignRequest all{{{0, progress_.runs, plan_.size() - 1}},
-                 task,
-                 [this](const RunId& run) { return runs_.scenario(run); },
-                 [this](const RunId& run, const ScenarioAnswer& answer) {
-                     return take(run, answer) ? AfterRun::run : AfterRun::nothing;
-                 },
-                 [this](const Activity&) { show_progress(); },
-                 [this](RunId position) { return plan_.at(position.seed); }};
-    all.reach = runs_.reach;
-    if (shrinking_ == Shrinking::afterwards) all.slow_run_after = std::chrono::minutes(1);
-    run_campaign(all, options_, pipeline_.summary());
+    CampaignRequest request{{{0, progress_.runs, plan_.size() - 1}},
+                            task,
+                            [this](const RunId& run) { return runs_.scenario(run); },
+                            [this](const RunId& run, const ScenarioAnswer& answer) {
+                                return take(run, answer) ? AfterRun::run : AfterRun::nothing;
+                            },
+                            [this](const Activity&) { show_progress(); },
+                            [this](RunId position) { return plan_.at(position.seed); }};
+    request.reach = runs_.reach;
+    if (shrinking_ == Shrinking::afterwards) request.slow_run_after = std::chrono::minutes(1);
+    run_campaign(request, options_, pipeline_.summary());
     shrink_while([this] { return has_time_to_shrink(); });
     pipeline_.line().clear();
     return std::nullopt;
 }
 
+// Returns true if shrinking has to wait for `head_start_of_search`.
 bool ResumableSearch::searches_first() const {
     return plan_.lasting && options_.persistent_workers != nullptr && !plan_.ends_at_failure;
 }
@@ -71,7 +75,8 @@ void ResumableSearch::count(RunRecord& record) {
     next_stage_->count(record);
 }
 
-// Counts, logs, and saves the result of a run. Returns false if the search ends here.
+// Counts and logs the result of a run, and saves and shrinks its new failures. An interrupted run
+// isn't logged, so --resume repeats it. Returns false if the search ends here.
 bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);
@@ -96,6 +101,9 @@ void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
     }
 }
 
+// Rewrites the campaign's page from time to time, and shows the progress: as a live line on a
+// terminal, and otherwise as an occasional line. The search ends with its time or its seeds, so the
+// larger of the two shares counts.
 void ResumableSearch::show_progress() {
     const Duration passed = watch_.elapsed();
     if (passed >= last_page_ + page_interval) {
@@ -105,8 +113,9 @@ void ResumableSearch::show_progress() {
     if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
     last_log_line_ = passed;
     const Duration elapsed = at_start_.elapsed + passed;
-    const double of_time = plan_.lasting ? fraction_of(elapsed.us, plan_.lasting->us) : 0;
-    const double done = std::min(std::max(of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
+    const double share_of_time = plan_.lasting ? fraction_of(elapsed.us, plan_.lasting->us) : 0;
+    const double done =
+        std::min(std::max(share_of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
     const std::string speed = fmt::format(
         "{:.0f} runs/s", 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
     const Summary& summary = pipeline_.summary();

@@ -19,7 +19,8 @@ class ResumableSearch {
     // The arguments must outlive the search.
     // REQUIRES: the folder is locked, and the pipeline's list of scenarios begins with those of
     // `runs`, in the same order.
-    ResumableSearch(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline, Shrinking shrinking)
+    ResumableSearch(const Runs& runs, CampaignFolder& folder, Pipeline& pipeline,
+                    Shrinking shrinking)
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
     // Counts the results that the folder has already logged, and executes the remaining runs.

@@ -28,7 +28,8 @@ namespace {
 
 constexpr std::uint64_t max_jobs = 1'000;
 
-void read_raft_options(const Words& given, SimulationOptions& options,
+// Adds each value of --raft-option to the settings, or an error if it isn't NAME=VALUE.
+void read_raft_options(const std::vector<std::string>& given, SimulationOptions& options,
                        std::vector<Diagnostic>& errors) {
     for (const std::string& option : given) {
         const std::size_t equals = option.find('=');
@@ -46,7 +47,7 @@ void read_raft_options(const Words& given, SimulationOptions& options,
 
 // Returns the mistakes in --raft-option or, without any, those in the `option` lines.
 std::vector<Diagnostic> option_errors(const SimulationOptions& options,
-                                      const std::vector<scenarios::Scenario>& all) {
+                                      const std::vector<scenarios::Scenario>& files) {
     const auto* adapter = options.guest == nullptr ? nullptr : &options.guest->raft().adapter();
     std::vector<Diagnostic> errors;
     for (const std::string& setting : options.setup) {
@@ -57,7 +58,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
                                                               option->substr(equals + 1));
         if (!mistake.empty()) errors.push_back(about("--raft-option", mistake));
     }
-    for (const scenarios::Scenario& scenario : all)
+    for (const scenarios::Scenario& scenario : files)
         if (errors.empty()) errors = option_mistakes(adapter, scenario);
     return errors;
 }
@@ -71,8 +72,8 @@ std::string main_class_or_command(const std::string& command) {
     return is_class ? last : command;
 }
 
-// A user who forgets --project tests Whitewater's own Raft, and sees it pass. So inside a project,
-// the last line says which Raft it was.
+// Makes the summary's last line say which Raft was tested, if the working directory is in a
+// project. A user who forgets --project tests Whitewater's own Raft, and sees it pass.
 void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
     const Result<scenarios::Project> project = project_here();
     if (!project || raft_of(project.value()).is_empty()) return;
@@ -91,9 +92,10 @@ void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
 }
 
 // Removes the scenarios that need threads or files, and returns an exemption for each.
-std::vector<scenarios::Exemption> keep_runnable_by_our_raft(std::vector<scenarios::Scenario>& all) {
+std::vector<scenarios::Exemption> keep_runnable_by_our_raft(
+    std::vector<scenarios::Scenario>& files) {
     std::vector<scenarios::Exemption> left_out;
-    std::erase_if(all, [&left_out](const scenarios::Scenario& scenario) {
+    std::erase_if(files, [&left_out](const scenarios::Scenario& scenario) {
         const std::string reason = obstacle_for_our_raft(scenario);
         if (reason.empty()) return false;
         left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
@@ -134,9 +136,11 @@ Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms
 
 }  // namespace
 
-std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
+// Appends values of --set. All go to `settings`, which is saved with results. `inert=FAULT` also
+// turns off that kind of fault, and any other value overrides a line of the scenario's setup.
+std::optional<Diagnostic> VerdictOptions::add_settings(const std::vector<std::string>& more) {
     constexpr std::string_view prefix = "inert=";
-    std::optional<Diagnostic> wrong;
+    std::optional<Diagnostic> error;
     for (const std::string& setting : more) {
         settings.push_back(setting);
         const std::string name = setting.substr(std::min(prefix.size(), setting.size()));
@@ -145,18 +149,19 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const Words& more) {
         else if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
             inert.insert(*kind);
         else
-            wrong = about("--set",
+            error = about("--set",
                           fmt::format("there is no fault called '{}'{}", name,
                                       scenarios::did_you_mean(
                                           name, scenarios::words_for<scenarios::FaultKind>())));
     }
-    return wrong;
+    return error;
 }
 
+// Declares the options that `run`, `explore`, and the other commands that simulate have in common.
 void add_simulation_options(po::options_description& options) {
     options.add_options()("jobs,j", text_value("N"),
                           "run up to N seeds at the same time (default: the number of cores)")(
-        "set", po::value<Words>()->composing()->value_name("SETTING"),
+        "set", po::value<std::vector<std::string>>()->composing()->value_name("SETTING"),
         "override a setting of the scenario: nodes=7 or 'network loss=5%'; inert=FAULT turns off "
         "a kind of fault")(
         "max-events", text_value("N"),
@@ -169,15 +174,15 @@ void add_simulation_options(po::options_description& options) {
         "raft-source", text_value("DIR"), "test the library as it is in this checkout")(
         "raft-command", text_value("CMD"),
         "test the Raft of a program that speaks the protocol of tools/docs/formats.md on its "
-        "standard input and output")("raft-option",
-                                     po::value<Words>()->composing()->value_name("NAME=VALUE"),
-                                     "set an option that this Raft's adapter declares")(
+        "standard input and output")(
+        "raft-option", po::value<std::vector<std::string>>()->composing()->value_name("NAME=VALUE"),
+        "set an option that this Raft's adapter declares")(
         "saves-first",
         "let the saves of each call take effect before its other actions; only for an adapter that "
         "reports them in the wrong order, because it hides bugs")(
         "beyond-needs",
         "also do what this Raft doesn't promise to survive, such as reordering messages")(
-        "known", po::value<Words>()->composing()->value_name("SIGNATURE"),
+        "known", po::value<std::vector<std::string>>()->composing()->value_name("SIGNATURE"),
         "ignore the failure with this ID, or all of this check, and whatever follows from it")(
         "strict", "also fail if the store broke real-time order without any client noticing")(
         "fail-idle", "call a run vacuous if a fault such as a partition or a pause met nothing");
@@ -185,17 +190,23 @@ void add_simulation_options(po::options_description& options) {
 }
 
 std::set<std::string> known_option_values(const Parsed& parsed) {
-    const Words known = parsed.has("known") ? parsed.options["known"].as<Words>() : Words();
+    const std::vector<std::string> known =
+        parsed.has("known") ? parsed.options["known"].as<std::vector<std::string>>()
+                            : std::vector<std::string>();
     return {known.begin(), known.end()};
 }
 
+// Reads the options that add_simulation_options() declares, and returns all mistakes at once. It
+// doesn't open the Raft to test, because that may take a build.
 std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, SimulationOptions& options) {
     std::vector<Diagnostic> errors;
     if (parsed.has("set"))
-        if (const auto error = options.add_settings(parsed.options["set"].as<Words>()))
+        if (const auto error =
+                options.add_settings(parsed.options["set"].as<std::vector<std::string>>()))
             errors.push_back(*error);
     if (parsed.has("raft-option"))
-        read_raft_options(parsed.options["raft-option"].as<Words>(), options, errors);
+        read_raft_options(parsed.options["raft-option"].as<std::vector<std::string>>(), options,
+                          errors);
     read_counts(parsed, options, errors);
     static_cast<DigestOptions&>(options) = digest_options_in(parsed);
     options.known = known_option_values(parsed);
@@ -249,17 +260,22 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
     return fit_to_raft(options, scenarios);
 }
 
+// Checks that the Raft has the options which the scenarios set, and moves the scenarios that it
+// can't run to `options.left_out`. A saved failure keeps the adapter's defaults of its time. A Raft
+// that is a program gets persistent workers, because it is slow to start.
 std::optional<int> fit_to_raft(SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
-    for (const scenarios::Scenario& each : scenarios) warn_of_other_raft(each, options.raft());
+    for (const scenarios::Scenario& scenario : scenarios)
+        warn_of_other_raft(scenario, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
     if (options.guest == nullptr) {
         options.left_out = keep_runnable_by_our_raft(scenarios);
         return std::nullopt;
     }
-    for (scenarios::Scenario& each : scenarios)
-        keep_defaults(each, verdict_beside(each.source.file).defaults, &options.guest->raft());
+    for (scenarios::Scenario& scenario : scenarios)
+        keep_defaults(scenario, verdict_beside(scenario.source.file).defaults,
+                      &options.guest->raft());
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program())
         options.persistent_workers = std::make_shared<PersistentWorkers>();
@@ -272,11 +288,14 @@ Result<scenarios::Project> project_here() {
                  "there is no such file here or in a folder above; 'whitewater init' writes one");
 }
 
+// Returns true if `used` is the Raft that the project names, even if it was reached in another way,
+// as by a unit test or from a failure's folder. Its file, command, checkout, and version must all
+// agree.
 bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& used) {
     const scenarios::RaftSource named = raft_of(project);
     const auto is_same = [](const std::string& a, const std::string& b) {
-        std::error_code none;
-        return a == b || std::filesystem::equivalent(a, b, none);
+        std::error_code ignored;
+        return a == b || std::filesystem::equivalent(a, b, ignored);
     };
     // `cargo test` runs a copy of the project's adapter.
     const auto is_copy = [&] {
@@ -289,10 +308,11 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
     // A replay from a failure's folder puts a `cd` in front of the project's command.
     const std::string from_here =
         fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);
-    return (is_same(named.file, used.file) || is_copy()) &&
-           (used.command == from_here ||
-            is_same(main_class_or_command(named.command), main_class_or_command(used.command))) &&
-           is_same(named.checkout, used.checkout) && has_version;
+    if (!is_same(named.file, used.file) && !is_copy()) return false;
+    const bool has_command =
+        used.command == from_here ||
+        is_same(main_class_or_command(named.command), main_class_or_command(used.command));
+    return has_command && is_same(named.checkout, used.checkout) && has_version;
 }
 
 Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) {
@@ -301,6 +321,8 @@ Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) 
                           raft));
 }
 
+// Returns the part of the command's options that the simulator needs for each run, with the factory
+// for the Raft to test. The caller adds the seed and the trace.
 scenarios::RunOptions run_options(const SimulationOptions& options) {
     scenarios::RunOptions run;
     run.inert = options.inert;

@@ -24,11 +24,11 @@ namespace whitewater::tools {
 // The options that can change a run or its verdict, apart from the Raft. Results are saved with
 // them.
 struct VerdictOptions : scenarios::SavedOptions {
-    Words setup;  // the values of --set, except `inert=FAULT`
+    std::vector<std::string> setup;  // the values of --set, except `inert=FAULT`
     std::set<scenarios::FaultKind> inert;
 
     // Adds values of --set. Returns an error if one of them names an unknown fault.
-    std::optional<Diagnostic> add_settings(const Words& more);
+    std::optional<Diagnostic> add_settings(const std::vector<std::string>& more);
     friend bool operator==(const VerdictOptions&, const VerdictOptions&) = default;
 };
 

@@ -19,6 +19,8 @@ using scenarios::make_finding;
 using scenarios::RunResult;
 using scenarios::Verdict;
 
+// Adds a run to the totals of the campaign and of its scenario. In a search, a run that tested less
+// than it asks for is no failure, because random scenarios often do.
 void Summary::add(const RunRecord& record) {
     RunResult result = record.result;
     if (record.is_of_search) excuse_vacuous(result);
@@ -27,7 +29,7 @@ void Summary::add(const RunRecord& record) {
     simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
     total_.add(result, record.run.scenario);
     tallies_[record.run.scenario].add(result, record.run.scenario);
-    for (const scenarios::FailedRun& each : record.failures) add_failure(each);
+    for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
     for (const std::string& fault : record.faults) ++faults_[fault];
     for (const std::string& feature : result.figures.worked) ++features_[feature];
     is_search_ |= record.is_of_search;
@@ -40,9 +42,12 @@ void Summary::add(const RunRecord& record) {
 void Summary::add_failure(const scenarios::FailedRun& failed) {
     const RunId run = failed.run;
     CampaignProblem& problem = failed_[{run.scenario, failed.finding.id}];
-    if (problem.runs++ == 0 || run.seed < problem.seed) {
-        problem = {failed.finding, run.scenario, {failed.command},
-                   problem.runs,   run.seed,     problem.ids};
+    ++problem.runs;
+    if (problem.runs == 1 || run.seed < problem.seed) {
+        problem.finding = failed.finding;
+        problem.scenario = run.scenario;
+        problem.command_and_folder = {failed.command};
+        problem.seed = run.seed;
         if (!failed.folder.empty()) problem.command_and_folder.push_back(failed.folder);
     }
     problem.ids.merge(ids_of(failed));
@@ -53,6 +58,8 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     failed_runs_.add(failed);
 }
 
+// Adds the run's wasted work to each budget, and remembers the worst run. The earlier run wins a
+// tie, so the order in which `merge` adds runs doesn't matter.
 void Summary::add_costs(const RunRecord& record) {
     if (record.ended_search_early) has_ended_early_ = true;
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
@@ -82,7 +89,8 @@ void Summary::note_early_end(Verdict verdict, const std::string& sentence, std::
 }
 
 bool Summary::is_judged(std::size_t row) const {
-    return total_.runs >= 100 && budgets_[row].can_judge(all_budgets()[row]);
+    constexpr std::uint64_t fewest_runs_to_judge = 100;
+    return total_.runs >= fewest_runs_to_judge && budgets_[row].can_judge(all_budgets()[row]);
 }
 
 scenarios::Judge Summary::judge() const {
@@ -105,32 +113,35 @@ scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
 // Returns a finding or advice for each exceeded limit on wasted work, such as needless elections.
 // One that is marked as known is only noted.
 RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
-    RunResult all;
+    RunResult result;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
         if (is_judged(i) && (budgets_[i].*is_exceeded)(all_budgets()[i]))
-            judge().admit(finding_of_budget(i), all);
-    judge().conclude(all);
-    return all;
+            judge().admit(finding_of_budget(i), result);
+    judge().conclude(result);
+    return result;
 }
 
 bool Summary::is_far_over_a_budget() const {
     return !judge_budgets(&BudgetTotals::is_far_over).findings.empty();
 }
 
-// If runs are missing, only the limits on wasted work are judged. The missing runs might have
-// exercised what the others never did.
+// Returns the findings that only all runs together show: too much wasted work, and things that no
+// run has tested. If runs are missing, only the wasted work is judged, because the missing runs
+// might have exercised what the others never did.
 RunResult Summary::judge_whole_campaign() const {
-    RunResult all = judge_budgets(&BudgetTotals::is_over);
-    if (missing_runs_) return all;
-    if (has_ended_early_ && all.findings.empty())
-        all.findings.push_back(make_finding(Verdict::undecided, "campaign.unfinished",
-                                            "a shard stopped at a budget that all shards together "
-                                            "keep; search again without --fail-fast"));
-    const RunResult lacks = judge_vacuity(total_, plan_.options.known);
-    all.findings.insert(all.findings.end(), lacks.findings.begin(), lacks.findings.end());
-    all.exemptions.insert(all.exemptions.end(), lacks.exemptions.begin(), lacks.exemptions.end());
-    all.known.insert(lacks.known.begin(), lacks.known.end());
-    return all;
+    RunResult result = judge_budgets(&BudgetTotals::is_over);
+    if (missing_runs_) return result;
+    if (has_ended_early_ && result.findings.empty())
+        result.findings.push_back(
+            make_finding(Verdict::undecided, "campaign.unfinished",
+                         "a shard stopped at a budget that all shards together "
+                         "keep; search again without --fail-fast"));
+    const RunResult vacuity = judge_vacuity(total_, plan_.options.known);
+    result.findings.insert(result.findings.end(), vacuity.findings.begin(), vacuity.findings.end());
+    result.exemptions.insert(result.exemptions.end(), vacuity.exemptions.begin(),
+                             vacuity.exemptions.end());
+    result.known.insert(vacuity.known.begin(), vacuity.known.end());
+    return result;
 }
 
 // Adds a problem for each scenario that never ran, or whose runs were all vacuous.
@@ -156,13 +167,16 @@ void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
     }
 }
 
+// Returns all reasons why the campaign doesn't pass: the failures, in the order of their first
+// runs, and then those that concern a scenario or the campaign as a whole.
 std::vector<CampaignProblem> Summary::problems() const {
     std::vector<CampaignProblem> problems;
     problems.reserve(failed_.size());
-    for (const auto& each : failed_) problems.push_back(each.second);
-    std::stable_sort(problems.begin(), problems.end(), [](const CampaignProblem& a, const CampaignProblem& b) {
-        return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
-    });
+    for (const auto& [scenario_and_id, problem] : failed_) problems.push_back(problem);
+    std::stable_sort(problems.begin(), problems.end(),
+                     [](const CampaignProblem& a, const CampaignProblem& b) {
+                         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
+                     });
     problems.insert(problems.end(), other_problems_.begin(), other_problems_.end());
     for (const scenarios::Finding& finding : judge_whole_campaign().findings)
         problems.push_back({finding});
@@ -178,6 +192,8 @@ Verdict Summary::verdict() const {
     return worst.verdict();
 }
 
+// Writes the JUnit file, if one is named, and returns the exit code. It first warns of each value
+// of --known that matched nothing, because that is a typo, or the bug is gone.
 int Summary::finish(const std::string& junit_file) const {
     const std::set<std::string> excused = judge_whole_campaign().known;
     const std::vector<std::string_view> checks(raft::check_names().begin(),

@@ -19,11 +19,11 @@ struct CampaignPage;
 // A reason why a campaign doesn't pass.
 struct CampaignProblem {
     scenarios::Finding finding;
-    std::optional<std::size_t> scenario{};  // nullopt: it is about the whole campaign
-    Words command_and_folder{};             // how to repeat it; the folder may be missing
-    std::uint64_t runs = 0;                 // that have it; 0 if only all runs together show it
-    std::uint64_t seed = 0;                 // of the first run
-    std::set<std::string> ids{};            // of all findings that belong to it
+    std::optional<std::size_t> scenario{};          // nullopt: it is about the whole campaign
+    std::vector<std::string> command_and_folder{};  // how to repeat it; the folder may be missing
+    std::uint64_t runs = 0;       // the runs that have it; 0 if only all runs together show it
+    std::uint64_t seed = 0;       // of the first run
+    std::set<std::string> ids{};  // of all findings that belong to it
 };
 
 class Summary {
@@ -112,23 +112,27 @@ class Summary {
     bool is_meant_to_try(const std::string& feature) const;
     // Returns what the runs should have tried, but never did.
     std::vector<UntriedFeature> untried() const;
-    Words warnings() const;
-    Words lines_for_inapplicable_runs() const;
+    std::vector<std::string> warnings() const;
+    std::vector<std::string> lines_for_inapplicable_runs() const;
     std::string details_of_search() const;
     std::string details() const;
     std::string line_of(const CampaignProblem& problem) const;
     void add_findings(CampaignPage& page, Stage stage) const;
     void add_budgets(CampaignPage& page) const;
     std::string notes_on(std::size_t scenario) const;
-    JunitCase case_of_scenario(std::size_t index, const std::vector<CampaignProblem>& all) const;
+    JunitCase case_of_scenario(std::size_t index,
+                               const std::vector<CampaignProblem>& all_problems) const;
     std::string junit() const;
 
     const Plan& plan_;
     scenarios::Tally total_;
-    // These two have an item for each scenario, and one for that of --planned-failure.
+    // The next two vectors have an element for each scenario, and one for that of
+    // --planned-failure.
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
-    std::map<std::pair<std::size_t, std::string>, CampaignProblem> failed_;         // by scenario and ID
+    // By scenario and ID.
+    std::map<std::pair<std::size_t, std::string>, CampaignProblem> failed_;
+    // By a failure's ID and the ID with which it began.
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
     scenarios::FailedRuns failed_runs_;

@@ -26,6 +26,8 @@ bool is_same_rule(const std::string& id, const std::string& other) {
            (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
 }
 
+// Returns the summary's entry for `word`, a value of --known. Its sentence says what the tolerated
+// failure has led to, since those findings were excused with it.
 ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::string& word) {
     ListedFailure known{ListedFailure::Status::known};
     known.finding.id = word;
@@ -44,14 +46,18 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
 }
 
 // Adds a line for each thing that the adapter could report, with the checks that need it.
-void add_adapter_remedies(const scenarios::Tally& tally, Words& notes) {
-    constexpr std::size_t room = 90;
-    std::map<std::string, Words> checks;  // by what the adapter would have to report
-    for (const auto& each : tally.exemptions) {
-        const scenarios::Exemption& lost = each.second.example;
-        for (std::size_t at = 0, end = 0; at < lost.remedy.size(); at = end + 2) {
-            end = std::min(lost.remedy.find("; ", at), lost.remedy.size());
-            checks[lost.remedy.substr(at, end - at)].push_back(lost.what);
+void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    constexpr std::size_t room = 90;  // characters for the names of the checks
+    constexpr std::string_view separator = "; ";
+    // The names of the checks, by what the adapter would have to report.
+    std::map<std::string, std::vector<std::string>> checks;
+    for (const auto& [id, group] : tally.exemptions) {
+        const scenarios::Exemption& skipped = group.example;
+        const std::string& remedies = skipped.remedy;
+        for (std::size_t start = 0; start < remedies.size();) {
+            const std::size_t end = std::min(remedies.find(separator, start), remedies.size());
+            checks[remedies.substr(start, end - start)].push_back(skipped.what);
+            start = end + separator.size();
         }
     }
     for (const auto& [remedy, names] : checks)
@@ -85,6 +91,8 @@ ListedFailure Summary::listed(const CampaignProblem& problem) const {
     return failure;
 }
 
+// Returns one entry for each ID, which adds up the problems of all scenarios. If list_causes() has
+// grouped the failed runs by cause, those entries stand for them instead.
 std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& problems) const {
     std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
@@ -102,61 +110,71 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& 
     return groups;
 }
 
+// Returns the entries of the summary, the worst first: the failures, and those that --known
+// tolerates. A failure gets the advice that shows the same mistake, the known bugs that it
+// resembles, and hints for a student. While the search runs, what only all runs can show is left
+// out.
 std::vector<ListedFailure> Summary::failures(Stage stage) const {
-    std::vector<CampaignProblem> all = problems();
+    std::vector<CampaignProblem> counted_problems = problems();
     if (stage == Stage::running)
-        std::erase_if(all, [](const CampaignProblem& problem) { return problem.runs == 0; });
-    std::vector<ListedFailure> list = grouped(all);
-    for (ListedFailure& failure : list)
+        std::erase_if(counted_problems,
+                      [](const CampaignProblem& problem) { return problem.runs == 0; });
+    std::vector<ListedFailure> entries = grouped(counted_problems);
+    for (ListedFailure& failure : entries)
         for (const auto& advice : total_.advice) {
             const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
             if (is_same(failure.finding.id) ||
                 std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
                 failure.advice.push_back(advice.first);
         }
-    for (ListedFailure& failure : list)
+    for (ListedFailure& failure : entries)
         failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
-    for (ListedFailure& each : list)
+    for (ListedFailure& failure : entries)
         for (const std::string& note : scenarios::notes_for_student(
-                 plan_.raft_title, each.finding.id, each.needs, each.first_run))
-            each.notes.push_back(note);
+                 plan_.raft_title, failure.finding.id, failure.needs, failure.first_run))
+            failure.notes.push_back(note);
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
-        list.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
-        list.back().runs = group.runs;
-        list.back().first_run = run_name(group.first);
-        list.back().command = command_to_repeat(plan_, group.first);
+        entries.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
+        entries.back().runs = group.runs;
+        entries.back().first_run = run_name(group.first);
+        entries.back().command = command_to_repeat(plan_, group.first);
     }
     if (stage == Stage::ended)
         for (const std::string& word : judge_whole_campaign().known)
-            list.push_back(entry_for_known_id(total_, word));
-    return worst_first(std::move(list));
+            entries.push_back(entry_for_known_id(total_, word));
+    return worst_first(std::move(entries));
 }
 
+// Adds what doesn't fail the campaign: the advice, the checks that were relaxed, and the scenarios
+// that the Raft can't run.
 void Summary::add_remarks(Digest& digest) const {
-    const auto add_exemption = [&digest](const scenarios::Exemption& each, std::uint64_t runs,
+    const auto add_exemption = [&digest](const scenarios::Exemption& exemption, std::uint64_t runs,
                                          const std::string& first_run) {
-        if (each.id.starts_with(known_prefix)) return;  // listed as a known failure instead
-        const std::string remedy = each.remedy.empty() ? "" : "; to check that, " + each.remedy;
-        digest.exemptions.push_back(
-            {each.id, each.what + ", because " + each.reason + remedy, runs, first_run});
+        if (exemption.id.starts_with(known_prefix)) return;  // listed as a known failure instead
+        const std::string remedy =
+            exemption.remedy.empty() ? "" : "; to check that, " + exemption.remedy;
+        digest.exemptions.push_back({exemption.id,
+                                     exemption.what + ", because " + exemption.reason + remedy,
+                                     runs, first_run});
     };
     for (const auto& [id, group] : total_.advice)
         digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
     for (const auto& [id, group] : total_.exemptions)
         add_exemption(group.example, group.runs, run_name(group.first));
     const scenarios::RunResult together = judge_whole_campaign();
-    for (const scenarios::Finding& each : together.advice)
-        digest.advice.push_back({each.id, each.sentence});
-    for (const scenarios::Exemption& each : together.exemptions) add_exemption(each, 0, "");
-    for (const scenarios::Exemption& each : plan_.left_out)
-        digest.not_applicable.push_back({each.what, each.reason});
+    for (const scenarios::Finding& finding : together.advice)
+        digest.advice.push_back({finding.id, finding.sentence});
+    for (const scenarios::Exemption& exemption : together.exemptions)
+        add_exemption(exemption, 0, "");
+    for (const scenarios::Exemption& left_out : plan_.left_out)
+        digest.not_applicable.push_back({left_out.what, left_out.reason});
 }
 
 // Returns a line for each of the user's scenarios that only its runs have shown not to be
 // applicable.
-Words Summary::lines_for_inapplicable_runs() const {
-    Words lines;
+std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
+    std::vector<std::string> lines;
     for (const auto& [scenario, sentence] : why_inapplicable_) {
         const std::string name = plan_.name_of_scenario(scenario);
         if (tallies_[scenario].inapplicable == tallies_[scenario].runs && !name.starts_with('@'))
@@ -165,6 +183,8 @@ Words Summary::lines_for_inapplicable_runs() const {
     return lines;
 }
 
+// Adds short notes on what the user may want to change: scenarios that didn't run, warnings, and
+// checks that need more from the adapter. The summary has to stay short, so it names only a few.
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
@@ -178,18 +198,21 @@ void Summary::add_notes(Digest& digest) const {
         ++named;
     }
     for (const std::string& line : lines_for_inapplicable_runs()) digest.notes.push_back(line);
-    Words warned;  // warnings about scenarios; if there are several, only their number is shown
-    for (const std::string& each : warnings())
-        (each.starts_with("warning: ") ? digest.notes : warned).push_back(each);
-    if (warned.size() == 1) digest.notes.push_back(warned.front());
-    if (warned.size() > 1)
-        digest.notes.push_back(counted(warned.size(), "warning") + "; --verbose lists them");
+    std::vector<std::string> scenario_warnings;  // of several, only their number is shown
+    for (const std::string& warning : warnings())
+        (warning.starts_with("warning: ") ? digest.notes : scenario_warnings).push_back(warning);
+    if (scenario_warnings.size() == 1) digest.notes.push_back(scenario_warnings.front());
+    if (scenario_warnings.size() > 1)
+        digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
+                               "; --verbose lists them");
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
     if (!plan_.raft_option.starts_with("--raft @") && !scenarios::is_course_lab(plan_.raft_title))
         add_adapter_remedies(total_, digest.notes);
 }
 
+// Collects all that the text, the Markdown, and the JSON say about the finished campaign. As the
+// next step, it suggests replaying the worst failure that has a folder.
 Digest Summary::digest() const {
     Digest digest{.title = title_of_plan(plan_),
                   .failures = failures(Stage::ended),
@@ -206,10 +229,10 @@ Digest Summary::digest() const {
             digest.checked.emplace_back(raft::check_names()[i]);
     add_remarks(digest);
     add_notes(digest);
-    for (ListedFailure& each : digest.failures) {
-        each.command = without_comment(plan_, each.command);  // the title names the Raft
-        if (digest.next.empty() && each.fails() && !each.folder.empty())
-            digest.next = next_step_to_explain("whitewater replay " + shell_word(each.folder));
+    for (ListedFailure& failure : digest.failures) {
+        failure.command = without_comment(plan_, failure.command);  // the title names the Raft
+        if (digest.next.empty() && failure.fails() && !failure.folder.empty())
+            digest.next = next_step_to_explain("whitewater replay " + shell_word(failure.folder));
     }
     return digest;
 }
@@ -220,10 +243,12 @@ Digest Summary::digest_after_runs() const {
     for (const std::string& printed : warnings()) std::erase(rest.notes, printed);
     for (const std::string& printed : lines_for_inapplicable_runs())
         std::erase(rest.notes, printed);
-    const auto is_printed = [](const ListedFailure& each) { return each.fails() && each.runs > 0; };
+    const auto is_printed = [](const ListedFailure& failure) {
+        return failure.fails() && failure.runs > 0;
+    };
     // After a single run, the list would only repeat what stands right above it.
     if (total_.runs == 1) std::erase_if(rest.failures, is_printed);
-    for (ListedFailure& each : rest.failures) each.was_printed = is_printed(each);
+    for (ListedFailure& failure : rest.failures) failure.was_printed = is_printed(failure);
     return rest;
 }
 

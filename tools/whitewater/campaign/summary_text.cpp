@@ -29,7 +29,7 @@ std::string list_line(std::string_view title, const Items& items) {
     return printable(fmt::format("{}: {}", title, fmt::join(items, ", "))) + "\n";
 }
 
-std::string indented(const Words& lines) {
+std::string indented(const std::vector<std::string>& lines) {
     std::string text;
     for (const std::string& line : lines) text += "  " + printable(line) + "\n";
     return text;
@@ -39,7 +39,8 @@ std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
 
-// These return the line for a relaxed check, or for advice, that concerns the whole campaign.
+// The next two functions return the line for a relaxed check, or for advice, that concerns the
+// whole campaign.
 std::string line_for(const scenarios::Exemption& exemption) {
     return printable(fmt::format("exempt in all runs together: {}: {}, because {}", exemption.id,
                                  exemption.what, exemption.reason)) +
@@ -54,7 +55,7 @@ std::string line_for(const scenarios::Finding& advice) {
 // Returns a line such as "features that worked: snapshots in 12 runs, transfers in 1 run".
 std::string features_line(const DeclaredFeatures& declared,
                           const std::map<std::string, std::uint64_t>& runs) {
-    Words items;
+    std::vector<std::string> items;
     for (const std::string& name : declared.names)
         if (const auto found = runs.find(name); found != runs.end())
             items.push_back(fmt::format("{} in {}", name, counted(found->second, "run")));
@@ -63,9 +64,9 @@ std::string features_line(const DeclaredFeatures& declared,
 
 // Returns a line for each reason, with the scenarios that it keeps from running.
 std::string left_out_lines(const Plan& plan) {
-    std::map<std::string, Words> by_reason;
-    for (const scenarios::Exemption& each : plan.left_out)
-        by_reason[each.reason].push_back(each.what);
+    std::map<std::string, std::vector<std::string>> by_reason;
+    for (const scenarios::Exemption& left_out : plan.left_out)
+        by_reason[left_out.reason].push_back(left_out.what);
     std::string text;
     for (const auto& [reason, names] : by_reason)
         text +=
@@ -92,23 +93,25 @@ std::string Summary::line_of(const CampaignProblem& problem) const {
     return indented({what + ": " + problem.finding.sentence});
 }
 
-Words Summary::warnings() const {
-    Words all;
+// Returns a line for each warning that all runs of a scenario had. A warning about the adapter
+// concerns all scenarios, so it comes only once for each remedy.
+std::vector<std::string> Summary::warnings() const {
+    std::vector<std::string> lines;
     std::set<std::string> remedies;
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
         for (const std::string& warning : tallies_[i].warnings)
             if (!warning.starts_with(scenarios::adapter_warning_prefix))
-                all.push_back(
+                lines.push_back(
                     fmt::format("{}: warning, in every run: {}", plan_.scenarios[i].name, warning));
             else if (remedies.insert(scenarios::remedy_in(warning)).second)
-                all.push_back("warning: " + warning);
-    return all;
+                lines.push_back("warning: " + warning);
+    return lines;
 }
 
 std::string Summary::details_of_search() const {
-    Words faults;
+    std::vector<std::string> faults;
     for (const auto& [kind, runs] : faults_) faults.push_back(kind);
-    Words unjudged;
+    std::vector<std::string> unjudged;
     for (std::size_t i = 0; i < budgets_.size(); ++i)
         if (!is_judged(i) && total_.failed == 0) unjudged.emplace_back(all_budgets()[i].name);
     constexpr std::size_t most_names = 10;
@@ -126,9 +129,9 @@ std::string Summary::details() const {
     text += features_line(plan_.declared, features_);
     for (const std::string& warning : warnings()) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
-    for (const scenarios::Exemption& each : together.exemptions) text += line_for(each);
+    for (const scenarios::Exemption& exemption : together.exemptions) text += line_for(exemption);
     text += coverage_and_advice(total_, name);
-    for (const scenarios::Finding& each : together.advice) text += line_for(each);
+    for (const scenarios::Finding& advice : together.advice) text += line_for(advice);
     if (!together.advice.empty() || !total_.advice.empty())
         text += "  advice breaks no promise of Raft, and fails only with --fail-on advice\n";
     return text + left_out_lines(plan_);
@@ -136,7 +139,7 @@ std::string Summary::details() const {
 
 std::string Summary::figures() const {
     std::set<std::string> ids;
-    for (const auto& each : failed_) ids.insert(each.first.second);
+    for (const auto& [scenario_and_id, problem] : failed_) ids.insert(scenario_and_id.second);
     const std::size_t ways = ids.size();
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
@@ -149,12 +152,14 @@ std::string Summary::notes_on(std::size_t scenario) const {
            coverage_and_advice(tallies_[scenario], seed_of);
 }
 
-// Returns the case that stands for a whole scenario. Its name is the same whatever happens, so a CI
-// server can show that a scenario broke, and that it was fixed.
-JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<CampaignProblem>& all) const {
+// Returns the JUnit case that stands for a whole scenario. Its name is the same whatever happens,
+// so a CI server can show that a scenario broke, and that it was fixed. A scenario without a
+// problem counts as skipped, and not as passed, if its runs prove nothing or didn't finish.
+JunitCase Summary::case_of_scenario(std::size_t index,
+                                    const std::vector<CampaignProblem>& all_problems) const {
     using enum JunitCase::Outcome;
     JunitCase test{.name = printable(plan_.scenarios[index].name), .time = times_[index]};
-    for (const CampaignProblem& problem : all) {
+    for (const CampaignProblem& problem : all_problems) {
         if (problem.scenario != index) continue;
         if (test.outcome != failed) {
             test.outcome = failed;
@@ -184,9 +189,9 @@ JunitCase Summary::case_of_scenario(std::size_t index, const std::vector<Campaig
 // Returns the JUnit XML, with one test case for each problem and one for each scenario.
 std::string Summary::junit() const {
     using enum JunitCase::Outcome;
-    const std::vector<CampaignProblem> all = problems();
+    const std::vector<CampaignProblem> all_problems = problems();
     std::vector<JunitCase> cases;
-    for (const CampaignProblem& problem : all) {
+    for (const CampaignProblem& problem : all_problems) {
         const scenarios::Finding& finding = problem.finding;
         cases.push_back({finding.id, failed, printable(finding.sentence),
                          scenarios::name_of(finding.verdict),
@@ -196,7 +201,7 @@ std::string Summary::junit() const {
         cases.back().details += notes_on(*problem.scenario);
     }
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
-        const JunitCase whole = case_of_scenario(i, all);
+        const JunitCase whole = case_of_scenario(i, all_problems);
         cases.push_back(whole);
         const scenarios::Tally& tally = tallies_[i];
         if (tally.ended > 0 && (tally.passed > 0 || whole.outcome == failed))
@@ -204,12 +209,12 @@ std::string Summary::junit() const {
                              "a known failure ended " + counted(tally.ended, "run")});
     }
     const scenarios::RunResult together = judge_whole_campaign();
-    for (const scenarios::Finding& each : together.advice)
-        cases.push_back({each.id, passed, "", "", line_for(each)});
-    for (const scenarios::Exemption& each : together.exemptions)
-        cases.push_back({printable(each.id), skipped, line_for(each)});
-    for (const scenarios::Exemption& each : plan_.left_out)
-        cases.push_back({printable(each.what), skipped, "not applicable: " + each.reason});
+    for (const scenarios::Finding& advice : together.advice)
+        cases.push_back({advice.id, passed, "", "", line_for(advice)});
+    for (const scenarios::Exemption& exemption : together.exemptions)
+        cases.push_back({printable(exemption.id), skipped, line_for(exemption)});
+    for (const scenarios::Exemption& left_out : plan_.left_out)
+        cases.push_back({printable(left_out.what), skipped, "not applicable: " + left_out.reason});
     return junit_text(plan_.raft_name.empty() ? "whitewater" : plan_.raft_name, cases);
 }
 

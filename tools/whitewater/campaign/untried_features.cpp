@@ -127,7 +127,8 @@ std::uint64_t visible_flags(const scenarios::GuestRaft* guest) {
     return flags;
 }
 
-void add_requests_and_operations(const raft::guest::Adapter& adapter, Words& names) {
+void add_requests_and_operations(const raft::guest::Adapter& adapter,
+                                 std::vector<std::string>& names) {
     const std::uint32_t known = adapter.functions().requests;
     for (const scenarios::WatchedRequest& request : scenarios::watched_requests)
         if (adapter.supports(WW_OWN_STATE) && (known == 0 || (known & request.kind) != 0))
@@ -180,9 +181,10 @@ class UntriedList {
                          "checksum with m.Observe()"});
     }
 
-    // The adapter for a library has no code for a feature that it doesn't declare. But a whole
-    // server runs unchanged, so its users expect that all of it is tested. A server that takes a
-    // snapshot after 8,192 entries takes none in any run, unless its adapter lowers that number.
+    // Adds an item for the usual features that a whole server's adapter doesn't declare. The
+    // adapter for a library has no code for a feature that it doesn't declare. But a whole server
+    // runs unchanged, so its users expect that all of it is tested. A server that takes a snapshot
+    // after 8,192 entries takes none in any run, unless its adapter lowers that number.
     void add_undeclared() {
         constexpr std::uint64_t usual =
             WW_SUPPORTS_SNAPSHOTS | WW_SUPPORTS_MEMBERSHIP | WW_SUPPORTS_TRANSFER;
@@ -210,7 +212,7 @@ class UntriedList {
 
     // Adds one item for all requests, or for all operations, that no server got.
     void add_named(const std::string& id, std::string_view prefix) {
-        Words words;
+        std::vector<std::string> words;
         for (const std::string& name : declared_.names)
             if (name.starts_with(prefix) && !has_worked(name))
                 words.push_back(name.substr(prefix.size()));
@@ -225,8 +227,8 @@ class UntriedList {
                                      id, names, advice_to_add(step))});
     }
 
-    // Only a long search of our own Raft has runs that weren't watched, and they may have done
-    // more.
+    // Returns " in a sample of N of the runs", or an empty string if all runs were watched. Only a
+    // long search of our own Raft has runs that weren't, and they may have done more.
     std::string sample() const {
         if (evidence_.watched == evidence_.tally.runs) return {};
         return fmt::format(" in a sample of {} of the runs", evidence_.watched);

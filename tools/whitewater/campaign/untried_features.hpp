@@ -12,9 +12,9 @@ namespace whitewater::tools {
 
 // The features of a Raft. A search saves them, because `merge` has no adapter to ask.
 struct DeclaredFeatures {
-    Words names;               // as in RunFigures::worked
-    bool is_whole = false;     // a whole server, whose snapshots only its adapter can see
-    std::string files_option;  // the setting that gives it real files, such as "store=files"
+    std::vector<std::string> names;  // as in RunFigures::worked
+    bool is_whole = false;           // a whole server, whose snapshots only its adapter can see
+    std::string files_option;        // the setting that gives it real files, such as "store=files"
 };
 
 // Returns the features of another Raft, or those of our own if `guest` is null.

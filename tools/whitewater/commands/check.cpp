@@ -40,10 +40,10 @@ po::options_description check_options() {
         "the value that every key, register, or object holds at first (default: none)");
     add("exact", "take 7, \"7\", 7.0, and 07 for different values or keys of a history");
     add("together", "judge all histories as one, such as one file for each client");
-    add("field", po::value<Words>()->value_name("OURS=YOURS"),
+    add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
         "node=server_id,leader=elected or get=0,put=1 (repeatable)");
-    add("ignore", po::value<Words>()->value_name("NAME"),
+    add("ignore", po::value<std::vector<std::string>>()->value_name("NAME"),
         "decide although this field, process, or event was ignored (repeatable)");
     add("budget", text_value("TIME"),
         "give up on a history after about this much processor time (default: 10s)");
@@ -56,13 +56,14 @@ po::options_description check_options() {
     return options;
 }
 
-// Reads the options. Returns an error, or nullopt.
+// Reads the options for checking a history. Returns the first mistake, or nullopt.
 std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions& options) {
     options.model = text_of(parsed, "model");
     options.is_exact = parsed.has("exact");
     options.json = parsed.has("json");
     if (parsed.has("init")) options.initial = text_of(parsed, "init");
-    if (parsed.has("ignore")) options.ignore = parsed.options["ignore"].as<Words>();
+    if (parsed.has("ignore"))
+        options.ignore = parsed.options["ignore"].as<std::vector<std::string>>();
     options.html_file = text_of(parsed, "html");
     options.order_file = text_of(parsed, "order");
     if (parsed.has("format")) {
@@ -83,13 +84,16 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
     return std::nullopt;
 }
 
+// Returns the pairs of --field, each of which says what a user's file calls one of our fields,
+// operations, or events. A value may have several pairs with commas. An unknown name of ours is an
+// error, because a typo would otherwise be ignored.
 Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     constexpr std::string_view fields =
         " client op key group value result expected swapped start end outcome error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;
     if (!parsed.has("field")) return renamings;
-    for (const std::string& list : parsed.options["field"].as<Words>()) {
+    for (const std::string& list : parsed.options["field"].as<std::vector<std::string>>()) {
         for (const std::string& pair : split_at_each(list, ',')) {
             const std::string ours = linearizability::in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
@@ -108,11 +112,11 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
 
 // Returns an error if --html or --order is given with several inputs, or names a file that must not
 // be replaced.
-std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& all) {
+std::optional<Diagnostic> output_error(const Parsed& parsed, const Inputs& inputs) {
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"html", "order"});
-    if (!outputs.empty() && all.recordings.size() + (all.logs.files.empty() ? 0 : 1) > 1)
+    if (!outputs.empty() && inputs.recordings.size() + (inputs.logs.files.empty() ? 0 : 1) > 1)
         return about(outputs.front().option, "give only one history");
-    const std::vector<Diagnostic> clashes = output_errors(all.files, outputs);
+    const std::vector<Diagnostic> clashes = output_errors(inputs.files, outputs);
     return clashes.empty() ? std::nullopt : std::optional(clashes.front());
 }
 
@@ -126,23 +130,26 @@ bool has_operations(const TraceOrHistory& file) {
 }
 
 // Returns an error if an option for histories is given for something else.
-std::optional<Diagnostic> history_option_error(const Inputs& all,
+std::optional<Diagnostic> history_option_error(const Inputs& inputs,
                                                const CheckHistoryOptions& options) {
     if (options.html_file.empty() && options.order_file.empty() && !options.initial)
         return std::nullopt;
-    const bool is_log = all.recordings.empty();
-    if (!is_log && has_history(all.recordings.front())) return std::nullopt;
-    const char* option = !options.order_file.empty()  ? "--order"
-                         : !options.html_file.empty() ? "--html"
-                                                      : "--init";
-    return about(option, fmt::format("this option is for histories, but '{}' is a {}",
-                                     is_log ? all.logs.files.front() : all.recordings.front().file,
-                                     is_log ? "server log" : "trace"));
+    const bool is_log = inputs.recordings.empty();
+    if (!is_log && has_history(inputs.recordings.front())) return std::nullopt;
+    const char* option = "--init";
+    if (!options.html_file.empty()) option = "--html";
+    if (!options.order_file.empty()) option = "--order";
+    return about(option,
+                 fmt::format("this option is for histories, but '{}' is a {}",
+                             is_log ? inputs.logs.files.front() : inputs.recordings.front().file,
+                             is_log ? "server log" : "trace"));
 }
 
 }  // namespace
 
-int check_command(const Words& words) {
+// Runs `whitewater check`: reads all files first, and then judges each by what it is: a history, a
+// trace, or the logs of servers. Returns the exit code of the worst verdict.
+int check_command(const std::vector<std::string>& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater check [OPTION]... FILE...",
@@ -165,32 +172,33 @@ int check_command(const Words& words) {
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
     if (!renamings) return report_errors(renamings.errors());
-    Inputs all = read_inputs(parsed.files, options.format,
-                             is_together ? HistoryGrouping::together : HistoryGrouping::apart,
-                             {options.ignore, renamings.value()});
-    if (!all.errors.empty()) return report_errors(all.errors);
-    if (const auto problem = output_error(parsed, all)) return report_errors({*problem});
-    if (const auto problem = history_option_error(all, options)) return report_errors({*problem});
-    if (!all.skipped.empty())
+    Inputs inputs = read_inputs(parsed.files, options.format,
+                                is_together ? HistoryGrouping::together : HistoryGrouping::apart,
+                                {options.ignore, renamings.value()});
+    if (!inputs.errors.empty()) return report_errors(inputs.errors);
+    if (const auto problem = output_error(parsed, inputs)) return report_errors({*problem});
+    if (const auto problem = history_option_error(inputs, options))
+        return report_errors({*problem});
+    if (!inputs.skipped.empty())
         print_err(
             "whitewater: skipped {} that {} no trace, history, or log of a server (first: {})\n",
-            counted(all.skipped.size(), "file"), all.skipped.size() == 1 ? "is" : "are",
-            all.skipped.front());
+            counted(inputs.skipped.size(), "file"), inputs.skipped.size() == 1 ? "is" : "are",
+            inputs.skipped.front());
     const auto histories =
-        std::count_if(all.recordings.begin(), all.recordings.end(), has_operations);
+        std::count_if(inputs.recordings.begin(), inputs.recordings.end(), has_operations);
     options.is_one_of_several = histories > 1;
     scenarios::WorstFinding worst;
-    for (TraceOrHistory& each : all.recordings) {
-        if (auto* log = std::get_if<linearizability::Log>(&each.contents)) {
+    for (TraceOrHistory& input : inputs.recordings) {
+        if (auto* log = std::get_if<linearizability::Log>(&input.contents)) {
             worst.note(check_history(*log, options));
             continue;
         }
-        auto& trace = std::get<sim::Trace>(each.contents);
+        auto& trace = std::get<sim::Trace>(input.contents);
         if (fail_on) trace.fail_on = name_of(*fail_on);
-        worst.note(check_trace(trace, each.file, explain, format));
+        worst.note(check_trace(trace, input.file, explain, format));
     }
-    if (!all.logs.files.empty())
-        worst.note(check_server_logs(all.logs, fail_on.value_or(raft::Gravity::hazard), format));
+    if (!inputs.logs.files.empty())
+        worst.note(check_server_logs(inputs.logs, fail_on.value_or(raft::Gravity::hazard), format));
     if (options.is_one_of_several && !options.json)
         print_out("The {} histories were judged apart. If they are from one run, add --together.\n",
                   histories);

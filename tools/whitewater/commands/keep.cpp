@@ -19,6 +19,8 @@ namespace po = boost::program_options;
 
 namespace {
 
+// Returns the first mistake in the options, or nullopt. --name becomes the name of a folder in the
+// project, so it may have only plain characters.
 std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
     for (const std::string option : {"known", "link", "name"})
         if (parsed.options.count(option) != 0 && text_of(parsed, option.c_str()).empty())
@@ -29,7 +31,8 @@ std::optional<Diagnostic> mistake_in_keep(const Parsed& parsed) {
     const auto is_plain = [](unsigned char c) {
         return std::isalnum(c) != 0 || c == '-' || c == '_';
     };
-    if (name.size() > 100 || !std::all_of(name.begin(), name.end(), is_plain))
+    constexpr std::size_t longest_name = 100;
+    if (name.size() > longest_name || !std::all_of(name.begin(), name.end(), is_plain))
         return about("--name", "use at most 100 letters, digits, '-', and '_'");
     return std::nullopt;
 }
@@ -49,7 +52,9 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
 
 }  // namespace
 
-int keep_command(const Words& words) {
+// Runs `whitewater keep`, and returns the exit code. It reads all named failures before it copies
+// any, so that a wrong name changes nothing.
+int keep_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     auto add = options.add_options();
     add("known", text_value("REASON"), "let the test pass despite this bug, and say why");

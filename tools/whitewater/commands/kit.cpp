@@ -27,8 +27,8 @@ report of each failure. With --from, it looks for the project from that folder, 
 
 // Prints the report of each cause that the search has found, without its Mermaid diagram.
 void print_reports(const std::string& results) {
-    const Result<Words> folders = entries_of(results + "/failures");
-    for (const std::string& path : folders ? folders.value() : Words()) {
+    const Result<std::vector<std::string>> folders = entries_of(results + "/failures");
+    for (const std::string& path : folders ? folders.value() : std::vector<std::string>()) {
         const scenarios::FailureFolder folder(path);
         if (!folder.has(scenarios::cause_file)) continue;
         std::string report = folder.text_of(scenarios::failure_files::report);
@@ -39,7 +39,10 @@ void print_reports(const std::string& results) {
     }
 }
 
-int search_for_kit(Words words) {
+// Runs the search that a kit's unit test asks for: `test` inside a project, and otherwise
+// `explore`. `words` are the options, and after "--" the scenarios. After a failure, it prints the
+// reports, because a test runner shows only the output. Returns the exit code.
+int search_for_kit(std::vector<std::string> words) {
     const auto end_of_options = std::find(words.begin(), words.end(), "--");
     const bool has_files = words.end() - end_of_options > 1;
     std::map<std::string, std::string> options;
@@ -74,16 +77,17 @@ int search_for_kit(Words words) {
 
 }  // namespace
 
-int kit_command(const Words& words) {
+int kit_command(const std::vector<std::string>& words) {
     if (!words.empty() && words[0] == "search")
         return search_for_kit({words.begin() + 1, words.end()});
     if (words.size() == 2 && words[0] == "field") {
-        const Result<Words> texts = field_of_manifest(words[1]);
+        const Result<std::vector<std::string>> texts = field_of_manifest(words[1]);
         if (!texts) return report_errors(texts.errors());
-        for (const std::string& each : texts.value()) print_lines(each + "\n");
+        for (const std::string& text : texts.value()) print_lines(text + "\n");
         return 0;
     }
-    const bool wants_help = words == Words{"--help"} || words == Words{"-h"};
+    const bool wants_help =
+        words == std::vector<std::string>{"--help"} || words == std::vector<std::string>{"-h"};
     (wants_help ? print_lines : print_err_lines)(usage_of_kit);
     return wants_help ? 0 : exit_code(scenarios::Verdict::usage);
 }

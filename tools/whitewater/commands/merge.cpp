@@ -23,7 +23,7 @@ namespace {
 constexpr int max_shard_depth = 4;
 
 struct FoundShards {
-    Words folders;
+    std::vector<std::string> folders;
     std::vector<Diagnostic> skipped;
 };
 
@@ -40,7 +40,7 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     if (!std::filesystem::is_directory(path, unknown))
         return skip(unknown ? unknown.message() : "it is not a folder");
     if (is_system_junk(path)) return skip("the system made it");
-    const Result<Words> entries = entries_of(path);
+    const Result<std::vector<std::string>> entries = entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
     if (depth == max_shard_depth) return;
     FoundShards below;
@@ -50,39 +50,40 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     found.skipped.insert(found.skipped.end(), below.skipped.begin(), below.skipped.end());
 }
 
-// Returns the folders of the shards, and says what else the paths name.
-Result<Words> shards_in(const Words& paths) {
+// Returns the folders of the shards at or below these paths, and prints what it has skipped. If
+// there is no shard at all, the skipped paths become errors.
+Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths) {
     FoundShards found;
     for (const std::string& path : paths) {
-        std::error_code none;
-        if (std::filesystem::symlink_status(path, none).type() ==
+        std::error_code ignored;
+        if (std::filesystem::symlink_status(path, ignored).type() ==
             std::filesystem::file_type::not_found)
             return about(path, "there is no such folder");
         add_shards(path, 0, found);
     }
     if (found.folders.empty()) {
-        for (Diagnostic& each : found.skipped)
-            each.message = "this is no search's folder: " + each.message;
+        for (Diagnostic& skipped : found.skipped)
+            skipped.message = "this is no search's folder: " + skipped.message;
         return found.skipped;
     }
-    for (const Diagnostic& each : found.skipped)
-        print_err("skipped {}: {}\n", each.place.file, each.message);
+    for (const Diagnostic& skipped : found.skipped)
+        print_err("skipped {}: {}\n", skipped.place.file, skipped.message);
     return found.folders;
 }
 
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
-int merge_shards(const Words& folders, const Parsed& parsed) {
+int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
-    std::string shard;
-    const SearchSource source(first.value(), shard, nullptr);
-    PipelineOptions how{.has_fixed_folder_names = true};
+    std::string current_shard;
+    const SearchSource source(first.value(), current_shard, nullptr);
+    PipelineOptions pipeline_options{.has_fixed_folder_names = true};
     if (const std::string file = text_of(parsed, "html"); file.empty())
-        how.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
+        pipeline_options.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
     else
-        how.page.emplace(file, PageFile::Name::given);
-    Pipeline pipeline(first.value(), source, how);
+        pipeline_options.page.emplace(file, PageFile::Name::given);
+    Pipeline pipeline(first.value(), source, pipeline_options);
     Summary& summary = pipeline.summary();
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;
@@ -101,7 +102,7 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
             return report_errors({about(path, "this is the same shard as " + same->second)});
         if (const auto errors = summary.add_times_of(folder); !errors.empty())
             return report_errors(errors);
-        shard = path;
+        current_shard = path;
         const Result<ShardProgress> progress = folder.read_results(plan, count_run);
         if (!progress) return report_errors(progress.errors());
         if (!progress.value().is_complete(plan))
@@ -123,7 +124,9 @@ int merge_shards(const Words& folders, const Parsed& parsed) {
 
 }  // namespace
 
-int merge_command(const Words& words) {
+// Runs `whitewater merge`, and returns the exit code. It refuses an output file that would replace
+// a file of a shard.
+int merge_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
         "html", po::value<std::string>()->value_name("FILE"),
@@ -136,7 +139,7 @@ int merge_command(const Words& words) {
                     "The search doesn't pass if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});
-    const Result<Words> shards = shards_in(parsed.files);
+    const Result<std::vector<std::string>> shards = shards_in(parsed.files);
     if (!shards) return report_errors(shards.errors());
     for (const std::string& path : shards.value())
         if (const auto errors = output_errors(CampaignFolder(path).own_files(), outputs);

@@ -80,11 +80,13 @@ std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seed
     const FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
     if (seed && !parsed.files.empty() && folder.is_complete())
         return {about("--seed", "a failure's folder has its own seed; name a scenario in it")};
-    return output_errors(parsed.files.empty() ? Words() : folder.originals(),
+    return output_errors(parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
                          outputs_given(parsed, {"html", "trace"}));
 }
 
-// Runs the failure once its options are read.
+// Loads the failure that the command line names, with its saved options and its Raft, and then
+// replays it, or runs it for a debugger. With --base, it first says whether the failure is new.
+// Returns the exit code.
 int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandOptions& options) {
     std::vector<Diagnostic> errors;
     const auto event = parsed.has("stop-at") ? count_of(parsed, "stop-at", errors) : std::nullopt;
@@ -125,6 +127,8 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
 
 }  // namespace
 
+// Checks the parsed command line of `replay`, reads the options, and replays the failure or the
+// seed. Returns the exit code.
 int replay_as_parsed(Parsed parsed) {
     std::vector<Diagnostic> errors;
     const std::optional<Seeds> seed = seeds_given(parsed.options, errors);
@@ -145,19 +149,22 @@ int replay_as_parsed(Parsed parsed) {
     return replay_or_debug(parsed, seed, options);
 }
 
-int replay_command(const Words& words) {
+// Runs `whitewater replay`, and returns the exit code. With --seed, it needs no file.
+int replay_command(const std::vector<std::string>& words) {
     Parsed parsed;
     const Help help{
-        "usage: whitewater replay [OPTION]... FAILURE\n"
-        "       whitewater replay [OPTION]... [SCENARIO] --seed N",
-        "Repeats a run with today's code.\n"
-        "FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded or "
-        "executed unless you name another one. If its run no longer fails, many other seeds are "
-        "tried, so the exit code 0 means that the failure is gone. A trace, or --original, gets "
-        "only one run.\n"
-        "With --seed, it runs the scenario with that seed, or else the random scenario that 'test' "
-        "draws for it. Inside a project, it then builds and tests the project's Raft.\n",
-        false};
+        .usage =
+            "usage: whitewater replay [OPTION]... FAILURE\n"
+            "       whitewater replay [OPTION]... [SCENARIO] --seed N",
+        .about =
+            "Repeats a run with today's code.\n"
+            "FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded or "
+            "executed unless you name another one. If its run no longer fails, many other seeds "
+            "are tried, so the exit code 0 means that the failure is gone. A trace, or --original, "
+            "gets only one run.\n"
+            "With --seed, it runs the scenario with that seed, or else the random scenario that "
+            "'test' draws for it. Inside a project, it then builds and tests the project's Raft.\n",
+        .needs_file = false};
     if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
     return replay_as_parsed(parsed);
 }

@@ -37,14 +37,14 @@ po::options_description test_options() {
 // Makes the project's folder the working directory. The paths of the command line keep their
 // meaning.
 void enter_project(scenarios::Project& project, Parsed& parsed) {
-    const auto fix = [](std::string& path) {
+    const auto make_absolute = [](std::string& path) {
         if (!path.empty() && !path.starts_with('@') && path != "-") path = fs::absolute(path);
     };
-    for (std::string& file : parsed.files) fix(file);
+    for (std::string& file : parsed.files) make_absolute(file);
     for (const char* option : {"out", "resume", "junit", "markdown", "raft", "raft-source"})
-        if (parsed.has(option)) fix(parsed.options.at(option).as<std::string>());
-    if (std::error_code none; fs::exists(text_of(parsed, "base"), none))
-        fix(parsed.options.at("base").as<std::string>());
+        if (parsed.has(option)) make_absolute(parsed.options.at(option).as<std::string>());
+    if (std::error_code ignored; fs::exists(text_of(parsed, "base"), ignored))
+        make_absolute(parsed.options.at("base").as<std::string>());
     fs::current_path(project.path_of("."));
     project.file = scenarios::project_file;
     print_err("entering {}\n", fs::current_path().string());
@@ -53,10 +53,11 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
 // Returns true if the folder has a report or failures that `test` didn't write, or is where
 // `whitewater keep` saves failures. A folder that `test` has used has a file .lock.
 bool has_foreign_files(const fs::path& folder) {
-    std::error_code none;
-    return !fs::exists(folder / ".lock", none) &&
-           (fs::exists(folder / "report.txt", none) || fs::exists(folder / "failures", none) ||
-            fs::proximate(folder / "failures", none) == scenarios::kept_failures_folder);
+    std::error_code ignored;
+    return !fs::exists(folder / ".lock", ignored) &&
+           (fs::exists(folder / "report.txt", ignored) ||
+            fs::exists(folder / "failures", ignored) ||
+            fs::proximate(folder / "failures", ignored) == scenarios::kept_failures_folder);
 }
 
 std::string folder_of_results(const Parsed& parsed) {
@@ -64,8 +65,8 @@ std::string folder_of_results(const Parsed& parsed) {
         if (parsed.has(option)) return text_of(parsed, option);
     const fs::path folder = CampaignFolder::create_numbered();
     const fs::path ignore = folder.parent_path() / ".gitignore";
-    std::error_code none;
-    if (fs::exists(folder, none) && !fs::exists(ignore, none)) write_file(ignore, "*\n");
+    std::error_code ignored;
+    if (fs::exists(folder, ignored) && !fs::exists(ignore, ignored)) write_file(ignore, "*\n");
     return folder;
 }
 
@@ -90,7 +91,10 @@ bool is_option_of_test(const std::string& name) {
     return test_options().find_nothrow(name, false) != nullptr;
 }
 
-int test_command(const Words& words) {
+// Runs `whitewater test` in the project's folder, and returns the exit code. It builds the Raft and
+// plans the runs, and then locks a folder for the results. It refuses one with files that it didn't
+// write, and starts over unless --resume is given.
+int test_command(const std::vector<std::string>& words) {
     const Help help{
         .usage = "usage: whitewater test [OPTION]... [FILE|DIR]...",
         .about =

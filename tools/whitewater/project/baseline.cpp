@@ -29,6 +29,8 @@ std::string checksum_of(const Json& json) {
 
 }  // namespace
 
+// Reads a saved baseline. A wrong checksum is no error: is_edited() then says so, which keeps
+// --save-baseline from replacing values that somebody has chosen.
 Result<Baseline> Baseline::parse(std::string_view text, const std::string& file) {
     Baseline saved;
     const auto errors = read_json(text, {file, 1, 1}, [&saved](const Json& json) {
@@ -45,16 +47,18 @@ Result<Baseline> Baseline::parse(std::string_view text, const std::string& file)
     return saved;
 }
 
+// Counts a run of the search, once for each kind of advice that it has, and for each budget that it
+// exceeds by itself. If most of a budget's cases were needless, it counts in a second row, too.
 void Baseline::add(const RunRecord& record) {
     std::set<std::string> rows;
-    for (const scenarios::Finding& each : record.result.advice) rows.insert(each.id);
+    for (const scenarios::Finding& advice : record.result.advice) rows.insert(advice.id);
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
         const scenarios::Budget& budget = scenarios::all_budgets()[i];
-        const auto [needless, all] = record.counts[i].cost;
-        if (needless * 100 <= all * budget.percent) continue;
+        const auto [needless, cases] = record.counts[i].cost;
+        if (needless * 100 <= cases * budget.percent) continue;
         const std::string id = fmt::format("{}{}", budget_prefix, budget.name);
         rows.insert(id);
-        if (needless * 2 > all) rows.insert(id + std::string(far_over_budget_suffix));
+        if (needless * 2 > cases) rows.insert(id + std::string(far_over_budget_suffix));
     }
     ++runs_;
     if (!record.counts.empty()) ++measured_;

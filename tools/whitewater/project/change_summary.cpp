@@ -17,13 +17,16 @@ using scenarios::ChangedRunCount;
 using scenarios::Suspect;
 using scenarios::SuspectedFailure;
 
-// The ID of a failed step has only a hash of that step, which tells a reader nothing.
+// Names the scenario in the entry of a failed step. The ID of such a failure has only a hash of the
+// step, which tells a reader nothing.
 void ChangeSummary::add_scenario_file(const RunId& run, ListedFailure& entry) const {
     const Plan& plan = summary_.plan();
     if (is_about_steps(entry.finding) && !plan.is_all_drawn(run.scenario))
         entry.scenario_files.insert(plan.name_of_scenario(run.scenario));
 }
 
+// Marks the entry as new, and puts the evidence from the comparison with the base before its other
+// notes. A failure that needed no comparison gets no such note.
 void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const {
     entry.status = ListedFailure::Status::is_new;
     add_scenario_file(example.run, entry);
@@ -32,8 +35,8 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     if (compared == triage_.failures().end()) return;
     const Suspect& suspect = compared->second.suspect;
     const std::string opening = suspect.is_consequence ? "It leads to " + suspect.id + ". " : "";
-    Words notes{opening + evidence_for(suspect)};
-    // A fix lets a leader accept writes again, and those now meet an old race.
+    std::vector<std::string> notes{opening + evidence_for(suspect)};
+    // Say a fix lets a leader accept writes again, and those writes now meet an old race.
     const auto is_old_one_like_it = [&suspect](const auto& keyed) {
         const Suspect& other = keyed.second.suspect;
         return other.id == suspect.id && other.attribution == Attribution::old;
@@ -56,7 +59,9 @@ std::vector<ListedFailure> ChangeSummary::list_excused() {
     return entries;
 }
 
-// The example is the most urgent failure, or else the one that is most likely new.
+// Returns the entry for failures that share an ID, and are all old or all unattributed. The example
+// is the most urgent failure, or else the one that is most likely new. An unattributed example is
+// saved, with a command that compares the versions for longer.
 ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     const auto rank = [](const SuspectedFailure* compared) {
         return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
@@ -85,6 +90,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     return entry;
 }
 
+// Returns how many failed runs the base has repeated, and how many of them went differently.
 ChangedRunCount ChangeSummary::failed_runs() const {
     std::set<RunId> repeated;
     std::set<RunId> altered;
@@ -97,7 +103,8 @@ ChangedRunCount ChangeSummary::failed_runs() const {
     return {repeated.size(), altered.size()};
 }
 
-// Returns "the change altered 6 of 1000 runs".
+// Returns a note such as "the change altered 6 of 1000 runs", from the runs that the base has
+// repeated. If it altered none, the note says why that may be, since the test then proves little.
 std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
     const ChangedRunCount failed = failed_runs();
     const ChangedRunCount passed = triage_.effects().passed_runs();
@@ -141,6 +148,9 @@ std::set<std::string> ChangeSummary::likely_harm() const {
     return harm;
 }
 
+// Adds to the summary what the change did besides bringing failures: what it fixed, and how many
+// runs it altered. It also warns if a pass may mislead: harm is suspected, another base had to
+// stand in, or the commit was compared with itself.
 void ChangeSummary::add_effects(Digest& digest) const {
     for (const auto& [finding, suspect] : triage_.effects().fixes()) {
         ListedFailure entry{.status = ListedFailure::Status::fixed,
@@ -156,7 +166,7 @@ void ChangeSummary::add_effects(Digest& digest) const {
     if (const std::size_t fixes = triage_.effects().fixes().size(); fixes > 0)
         digest.totals += fmt::format("; {} fixed", fixes);
 
-    Words notes;
+    std::vector<std::string> notes;
     if (!plan_.options.is_interrupted()) notes.push_back(changed_runs_text(digest));
     if (const std::set<std::string> harm = likely_harm(); !harm.empty())
         notes.push_back(

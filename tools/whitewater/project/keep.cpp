@@ -23,22 +23,23 @@ namespace {
 
 // Returns `first`, or else `stem` with the lowest number from 2 on that isn't taken.
 std::string first_unused_path(std::string first, const std::string& stem) {
-    std::error_code none;
-    for (int number = 2; fs::exists(fs::symlink_status(first, none)); ++number)
+    std::error_code ignored;
+    for (int number = 2; fs::exists(fs::symlink_status(first, ignored)); ++number)
         first = stem + std::to_string(number);
     return first;
 }
 
 // Returns the failure in the project that already has this example run, or null.
 const KeptFailure* kept_failure_with(const KeptExample& example,
-                                     const std::vector<KeptFailure>& all) {
+                                     const std::vector<KeptFailure>& kept_failures) {
     const auto original_in = [](const std::string& folder) {
         return scenarios::FailureFolder(folder).text_of(scenarios::failure_files::scenario);
     };
-    for (const KeptFailure& kept : all)
-        for (const KeptExample& each : kept.examples)
-            if (each.finding.id == example.finding.id && each.cause == example.cause &&
-                without_paths_in_comments(original_in(each.folder)) ==
+    for (const KeptFailure& kept : kept_failures)
+        for (const KeptExample& kept_example : kept.examples)
+            if (kept_example.finding.id == example.finding.id &&
+                kept_example.cause == example.cause &&
+                without_paths_in_comments(original_in(kept_example.folder)) ==
                     without_paths_in_comments(original_in(example.folder)))
                 return &kept;
     return nullptr;
@@ -53,20 +54,22 @@ std::string toml_text(const std::string& text) {
     return toml;
 }
 
-// Returns the text of the project's file with one more entry.
+// Returns the text of the project's file with one more [[known]] entry, for `folder`. It appends
+// text, so the user's comments and line endings stay. It parses the result, and returns an error if
+// that is no valid project.
 Result<std::string> project_file_with_entry(const scenarios::Project& project,
                                             const std::string& folder, const KeepRequest& request) {
     Result<std::string> text = scenarios::read_small_file(project.file);
     if (!text) return text;
-    std::string& all = text.value();
+    std::string& toml = text.value();
     const std::string path = fs::proximate(folder, project.path_of("."));
-    Words lines{"", "[[known]]", "failure = " + toml_text(path),
-                "reason  = " + toml_text(request.reason)};
+    std::vector<std::string> lines{"", "[[known]]", "failure = " + toml_text(path),
+                                   "reason  = " + toml_text(request.reason)};
     if (!request.link.empty()) lines.push_back("link    = " + toml_text(request.link));
-    const char* line_end = all.find("\r\n") == std::string::npos ? "\n" : "\r\n";
-    if (!all.empty() && !all.ends_with('\n')) all += line_end;
-    for (const std::string& line : lines) all += line + line_end;
-    const Result<scenarios::Project> extended = scenarios::parse_project(all, project.file);
+    const char* line_end = toml.find("\r\n") == std::string::npos ? "\n" : "\r\n";
+    if (!toml.empty() && !toml.ends_with('\n')) toml += line_end;
+    for (const std::string& line : lines) toml += line + line_end;
+    const Result<scenarios::Project> extended = scenarios::parse_project(toml, project.file);
     if (extended) return text;
     return about(project.file, "cannot append an entry [[known]]: " + extended.errors()[0].message);
 }
@@ -75,18 +78,18 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
 // all. Returns false, and says why, if that fails.
 bool write_folder(const fs::path& folder, const PortableFiles& files) {
     const fs::path unfinished = folder.parent_path() / fmt::format(".new-{}", ::getpid());
-    std::error_code problem;
-    fs::create_directories(unfinished, problem);
+    std::error_code error;
+    fs::create_directories(unfinished, error);
     const auto write = [&](const auto& file) {
         return write_file(unfinished / file.first, file.second);
     };
-    const bool is_written = !problem && std::all_of(files.begin(), files.end(), write);
-    if (is_written) fs::rename(unfinished, folder, problem);
-    if (problem)
-        print_unwritten(fmt::format("cannot write {}: {}", folder.string(), problem.message()));
-    std::error_code is_gone;
-    fs::remove_all(unfinished, is_gone);
-    return is_written && !problem;
+    const bool is_written = !error && std::all_of(files.begin(), files.end(), write);
+    if (is_written) fs::rename(unfinished, folder, error);
+    if (error)
+        print_unwritten(fmt::format("cannot write {}: {}", folder.string(), error.message()));
+    std::error_code ignored;
+    fs::remove_all(unfinished, ignored);
+    return is_written && !error;
 }
 
 }  // namespace
@@ -98,6 +101,9 @@ std::string folder_named_after(const scenarios::Finding& finding, const std::str
     return (fs::path(parent) / name).lexically_normal();
 }
 
+// Copies a failure's folder into the project, so that `whitewater test` reruns it, and with a
+// reason also lists it as known. If the project has this very run already, nothing is copied. If
+// the requested name is taken, the run becomes a further example of that failure.
 std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                                      const KeepRequest& request) {
     const Result<KeptExample> example = scenarios::read_example(request.folder);
@@ -108,18 +114,22 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         return {
             about(request.folder,
                   "this is a failure of Whitewater's own Raft, but the project has another one")};
-    const Result<std::vector<KeptFailure>> all = read_kept_failures(project);
-    if (!all) return all.errors();
+    const Result<std::vector<KeptFailure>> kept_failures = read_kept_failures(project);
+    if (!kept_failures) return kept_failures.errors();
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
-    const KeptFailure* holder = kept_failure_with(example.value(), all.value());
+    const KeptFailure* holder = kept_failure_with(example.value(), kept_failures.value());
     const std::string usual = folder_named_after(example.value().finding, parent);
-    const std::string home = holder != nullptr      ? holder->folder
-                             : request.name.empty() ? first_unused_path(usual, usual + "-")
-                                                    : parent + "/" + request.name;
-    const auto earlier = std::find_if(all.value().begin(), all.value().end(),
-                                      [&home](const auto& each) { return each.folder == home; });
-    const bool is_known = earlier != all.value().end() && earlier->entry;
+    std::string home;  // the folder of the kept failure that gets this example
+    if (holder != nullptr)
+        home = holder->folder;
+    else if (request.name.empty())
+        home = first_unused_path(usual, usual + "-");
+    else
+        home = parent + "/" + request.name;
+    const auto earlier = std::find_if(kept_failures.value().begin(), kept_failures.value().end(),
+                                      [&home](const auto& kept) { return kept.folder == home; });
+    const bool is_known = earlier != kept_failures.value().end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
     const Result<std::string> text =
         adds_entry ? project_file_with_entry(project, home, request) : std::string();

@@ -9,6 +9,9 @@ using scenarios::FailedRun;
 using scenarios::KeptFailure;
 using Status = ListedFailure::Status;
 
+// Notes how the rerun of a kept example has ended. The failure counts as gone until one of its
+// examples still fails, or can't show that it passes. One that still fails teaches `causes_` its
+// cause, and the first of those gives the entry its command.
 void KeptList::add(const KeptFailure& kept, const scenarios::KeptExample& example,
                    const scenarios::RetryResult& trial) {
     ListedFailure gone{.status = Status::gone, .finding = example.finding, .folder = kept.folder};
@@ -26,10 +29,13 @@ void KeptList::add(const KeptFailure& kept, const scenarios::KeptExample& exampl
     if (!kept.entry) entry.finding = trial.finding;
 }
 
+// Counts each of the run's failures for the kept failure with the same cause, if there is one. If
+// that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
+// because a bug that was kept as fixed is back.
 void KeptList::apply_to(RunRecord& record) {
     if (record.is_of_search) causes_.count_random_run();
     std::set<const KeptFailure*> owners;
-    std::vector<FailedRun> rest;
+    std::vector<FailedRun> still_failing;
     scenarios::RunResult& result = record.result;
     for (FailedRun& failed : record.failures) {
         const KeptFailure* owner =
@@ -44,12 +50,14 @@ void KeptList::apply_to(RunRecord& record) {
         if (owner != nullptr && owner->entry)
             result.exemptions.push_back(exemption_for(failed.finding, *owner));
         else
-            rest.push_back(failed);
+            still_failing.push_back(failed);
     }
     if (!owners.empty())
-        record.keep_only_failures(rest, "the known failure " + (*owners.begin())->folder);
+        record.keep_only_failures(still_failing, "the known failure " + (*owners.begin())->folder);
 }
 
+// Returns the summary's entries for the kept failures. One without a [[known]] entry must pass, so
+// it is listed only if it fails again, and then as new.
 std::vector<ListedFailure> KeptList::listed() const {
     std::vector<ListedFailure> entries;
     for (const auto& [kept, covered] : covered_) {

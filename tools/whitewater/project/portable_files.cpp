@@ -12,7 +12,8 @@ namespace whitewater::tools {
 
 namespace {
 
-// "panic at /home/me/raft/log.go:12" becomes "panic at log.go:12".
+// Cuts each absolute path down to its file's name: "panic at /home/me/raft/log.go:12" becomes
+// "panic at log.go:12".
 std::string without_paths(std::string_view text) {
     std::string plain;
     while (!text.empty()) {
@@ -46,7 +47,7 @@ Json source_in_project(const scenarios::Project& project, const std::string& fol
     json["directory_from_folder"] =
         std::filesystem::proximate(project.path_of("."), std::filesystem::absolute(folder))
             .string();
-    json["needs"] = Words{scenarios::project_file};
+    json["needs"] = std::vector<std::string>{scenarios::project_file};
     for (const scenarios::ProjectValue& path : {project.raft, project.source})
         if (path && !path.text.starts_with('@')) json["needs"].push_back(path.text);
     return json;
@@ -62,6 +63,8 @@ std::string without_paths_in_comments(std::string_view scenario) {
     return text;
 }
 
+// Returns the few files of a failure that belong in a repository: its scenarios, its cause, and the
+// part of its verdict that a replay needs. They have no absolute paths, so they work in any clone.
 Result<PortableFiles> portable_files(const std::string& from, const scenarios::Project& project,
                                      const std::string& to) {
     const FailureFolder folder(from);

@@ -35,8 +35,8 @@ std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed
     for (const auto& [name, value] : project.options)
         options.add_settings({fmt::format("option {}={}", name, value.text)});
     std::vector<Diagnostic> errors = read_simulation_options(parsed, options);
-    for (const Project::Known& each : project.known)
-        if (each.id) options.known.insert(each.id.text);
+    for (const Project::Known& known : project.known)
+        if (known.id) options.known.insert(known.id.text);
     return errors;
 }
 
@@ -44,6 +44,9 @@ bool uses_raft_of_project(const Parsed& parsed) {
     return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
+// Runs the project's `build`, and opens its Raft, as if the command line named it. --raft and
+// --raft-command replace the project's Raft, and skip the build. --raft-source and --raft-version
+// replace only the library's version. If the file has chosen all of it, an error names its line.
 std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
                                      SimulationOptions& options) {
     if (names_raft(parsed)) return open_named_raft(parsed, options);
@@ -53,16 +56,16 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
         if (const BuildOutcome build = run_build(project.build.text, folder); !build)
             return {project.build.mistake("this command has failed" + build.places_text())};
     }
-    const bool is_all_of_file = uses_raft_of_project(parsed);
+    const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
     supply_option(parsed, "raft", source.file);
     supply_option(parsed, "raft-command", source.command);
-    if (is_all_of_file) {
+    if (is_chosen_by_file) {
         supply_option(parsed, "raft-source", source.checkout);
         supply_option(parsed, "raft-version", source.version);
     }
     const std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
-    return errors.empty() || !is_all_of_file ? errors : std::vector{in_file(project, errors[0])};
+    return errors.empty() || !is_chosen_by_file ? errors : std::vector{in_file(project, errors[0])};
 }
 
 void add_project_option(boost::program_options::options_description& options) {
@@ -79,17 +82,21 @@ void prefer_project(Parsed& parsed) {
         parsed.options.try_emplace("project");
 }
 
+// Reads the options of a simulation. With --project, whitewater.toml supplies those that the
+// command line leaves out, and its Raft is built and opened. An output file that would replace the
+// project's file or its Raft is refused first.
 std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options) {
     if (!parsed.has("project")) return read_simulation_options(parsed, options);
     const Result<Project> project = project_here();
     if (!project) return project.errors();
-    const Words inputs{project.value().file, raft_of(project.value()).file};
-    for (const OutputFile& each :
+    const std::vector<std::string> inputs{project.value().file, raft_of(project.value()).file};
+    for (const OutputFile& output :
          outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
-        if (auto errors = output_errors(inputs, {each}, Dash::is_standard_output); !errors.empty())
+        if (auto errors = output_errors(inputs, {output}, Dash::is_standard_output);
+            !errors.empty())
             return errors;
-    for (const ProjectValue& each : project.value().settings)
-        if (parsed.files.empty()) options.add_settings({each.text});
+    for (const ProjectValue& setting : project.value().settings)
+        if (parsed.files.empty()) options.add_settings({setting.text});
     if (auto errors = read_options_over_project(project.value(), parsed, options); !errors.empty())
         return errors;
     if (auto errors = open_raft_of(project.value(), parsed, options); !errors.empty())

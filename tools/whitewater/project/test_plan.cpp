@@ -79,7 +79,7 @@ class TestPlanner {
     void read_profile() {
         const std::string chosen = parsed_.has("profile") ? text_of(parsed_, "profile") : "default";
         std::map<std::string, Project::Profile> profiles = project_.profiles;
-        const Project::Profile usual = profiles["default"];
+        const Project::Profile default_profile = profiles["default"];
         std::vector<std::string_view> names;
         for (const auto& [name, profile] : profiles) {
             names.push_back(name);
@@ -97,15 +97,17 @@ class TestPlanner {
         // and not one from the command line.
         if (uses_raft_of_project(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
-        if (!profile.scenario_seeds) profile.scenario_seeds = usual.scenario_seeds;
+        if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         if (parsed_.has("seeds") || parsed_.has("for"))
             profile = {given_or("seeds", {}), given_or("for", {}), profile.scenario_seeds};
         if (!profile.seeds && !profile.search)
-            profile = {usual.seeds, usual.search, profile.scenario_seeds};
+            profile = {default_profile.seeds, default_profile.search, profile.scenario_seeds};
         if (!plan_.searches) profile.scenario_seeds = given_or("seeds", profile.scenario_seeds);
         use(profile);
     }
 
+    // Sets the test's seeds and time from a profile, and notes its mistakes. A search with a time,
+    // but without seeds, gets fresh ones.
     void use(const Project::Profile& profile) {
         const auto seeds_in = [this](const ProjectValue& value) {
             return value ? checked(parse_seeds("", value.text), value) : std::nullopt;
@@ -123,8 +125,8 @@ class TestPlanner {
         for (const std::string& file : parsed_.files) names.push_back({file, {file}});
         std::vector<ScenarioFile> files;
         for (const ProjectValue& name : names) {
-            std::error_code none;
-            if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, none))
+            std::error_code ignored;
+            if (!name.text.starts_with('@') && !std::filesystem::exists(name.text, ignored))
                 errors_.push_back(name.mistake("there is no such file or folder"));
             else if (const auto found = checked(find_scenarios({name.text}), name))
                 files.insert(files.end(), found->begin(), found->end());
@@ -140,8 +142,8 @@ class TestPlanner {
 
     void read_kept_and_baseline() {
         take(read_kept_failures(project_), plan_.kept);
-        std::error_code none;
-        if (!std::filesystem::exists(baseline_file, none)) return;
+        std::error_code ignored;
+        if (!std::filesystem::exists(baseline_file, ignored)) return;
         std::string text;
         take(scenarios::read_small_file(baseline_file), text);
         if (errors_.empty()) take(Baseline::parse(text, baseline_file), plan_.baseline);
@@ -162,7 +164,8 @@ class TestPlanner {
         errors_ = errors;
     }
 
-    // A pull request shows only its summary, so that has to say why there are no results.
+    // Writes the Markdown summary for a version that can't be built. A pull request shows only its
+    // summary, so that has to say why there are no results.
     void summarize_failed_build(const char* version, const Diagnostic& error) const {
         if (!errors_in_outputs(parsed_, plan_).empty()) return;
         Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
@@ -180,6 +183,8 @@ class TestPlanner {
         errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
     }
 
+    // Opens the version to compare with, if the command line or the profile names one. An error is
+    // reported at the place that names the base, unless it has a line of its own.
     void read_base() {
         plan_.fails_unattributed = parsed_.has("fail-unattributed");
         if (parsed_.has("base") && !base_)
@@ -218,15 +223,19 @@ class TestPlanner {
 }  // namespace
 
 std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& plan) {
-    Words inputs{plan.project.file, baseline_file};
-    for (const scenarios::Scenario& each : plan.scenarios) inputs.push_back(each.source.file);
-    std::error_code none;
+    std::vector<std::string> inputs{plan.project.file, baseline_file};
+    for (const scenarios::Scenario& scenario : plan.scenarios)
+        inputs.push_back(scenario.source.file);
+    std::error_code ignored;
     for (const scenarios::KeptFailure& kept : plan.kept)
-        for (const auto& file : std::filesystem::recursive_directory_iterator(kept.folder, none))
+        for (const auto& file : std::filesystem::recursive_directory_iterator(kept.folder, ignored))
             inputs.push_back(file.path());
     return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
 
+// Fills in the plan of a test from the project's file and the command line, and opens the Rafts.
+// Then it derives the search, which alone gets the project's `set`. Prints any mistakes, and then
+// returns the exit code.
 std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
         return report_errors(errors);
@@ -241,7 +250,8 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     searching = static_cast<const SimulationOptions&>(plan.options);
     searching.settings.clear();
     searching.setup.clear();
-    for (const ProjectValue& each : plan.project.settings) searching.add_settings({each.text});
+    for (const ProjectValue& setting : plan.project.settings)
+        searching.add_settings({setting.text});
     searching.add_settings(plan.options.settings);
     plan.search.options = searching;
     plan.search.is_swarm = true;

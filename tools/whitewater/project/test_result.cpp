@@ -36,21 +36,22 @@ std::string title_of_test(const TestPlan& plan) {
 std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns& runs) {
     Pipeline& pipeline = runs.pipeline();
     const KeptList& kept = runs.stage().kept();
-    const auto found = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
-    std::vector<ListedFailure> entries = listed_causes(found, pipeline.summary());
-    for (std::size_t i = 0; i < found.size(); ++i) {
-        const scenarios::FailedRun& example = *found[i].example;
-        Words& notes = entries[i].notes;
+    const auto causes = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
+    std::vector<ListedFailure> entries = listed_causes(causes, pipeline.summary());
+    for (std::size_t i = 0; i < causes.size(); ++i) {
+        const scenarios::FailedRun& example = *causes[i].example;
+        std::vector<std::string>& notes = entries[i].notes;
         const std::string difference = kept.causes().difference_from_kept(example.pattern);
         if (!difference.empty()) notes.insert(notes.begin(), difference);
         if (plan.options.base) ChangeSummary(plan, runs).explain_new(example, entries[i]);
     }
-    for (const ListedFailure& each : kept.listed()) entries.push_back(each);
+    for (const ListedFailure& entry : kept.listed()) entries.push_back(entry);
     return entries;
 }
 
-// A later Whitewater searches harder, and finds old bugs in a project that was green. A nightly
-// search is meant to find those, and a student has to fix them all.
+// Suggests --base after a test without one has failed. A later Whitewater searches harder, and
+// finds old bugs in a project that was green. But a nightly search is meant to find those, and a
+// student has to fix them all.
 void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) {
     const Guest* guest = plan.options.guest.get();
     if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
@@ -63,47 +64,51 @@ void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) 
 // Removes the IDs that are known only in the options of a saved example, because they apply to its
 // runs alone.
 void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entries) {
-    const auto is_word = [](const ListedFailure& each) {
-        return each.status == Status::known && each.folder.empty();
+    const auto is_known_by_id = [](const ListedFailure& entry) {
+        return entry.status == Status::known && entry.folder.empty();
     };
-    std::erase_if(entries, [&](const ListedFailure& each) {
-        return is_word(each) && !plan.options.known.contains(each.finding.id);
+    std::erase_if(entries, [&](const ListedFailure& entry) {
+        return is_known_by_id(entry) && !plan.options.known.contains(entry.finding.id);
     });
-    for (ListedFailure& each : entries)
+    for (ListedFailure& entry : entries)
         for (const scenarios::Project::Known& known : plan.project.known)
-            if (is_word(each) && known.id.text == each.finding.id) {
-                each.reason = known.reason.text;
-                each.link = known.link.text;
+            if (is_known_by_id(entry) && known.id.text == entry.finding.id) {
+                entry.reason = known.reason.text;
+                entry.link = known.link.text;
             }
 }
 
 void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
     if (!plan.baseline || !plan.searches) return;
-    Words lines;
+    std::vector<std::string> lines;
     for (const auto& [id, sentence] : now.worse_than(*plan.baseline))
         lines.push_back("worse  " + sentence);
     if (lines.empty()) lines.push_back(fmt::format("advice: no worse than in {}", baseline_file));
     digest.notes.insert(digest.notes.begin(), lines.begin(), lines.end());
 }
 
+// Turns a campaign's summary into that of a test: each remaining failure is new, and the totals
+// count failures by their status. The next step is about the first failure that needs one: to fix
+// or accept a new failure, or to remove the entry of one that is gone.
 void conclude_test(const TestPlan& plan, Digest& digest) {
     std::map<Status, int> counts;
     digest.next.clear();
     // An interruption is no failure to list. The verdict line mentions it.
-    std::erase_if(digest.failures, [](const ListedFailure& each) {
-        return each.finding.verdict == scenarios::Verdict::interrupted;
+    std::erase_if(digest.failures, [](const ListedFailure& failure) {
+        return failure.finding.verdict == scenarios::Verdict::interrupted;
     });
-    for (ListedFailure& each : digest.failures) {
-        if (each.status == Status::found) each.status = Status::is_new;
-        if (!each.sums_up_others()) ++counts[each.status];
-        if (!digest.next.empty() || each.folder.empty()) continue;
-        if (each.status == Status::is_new && each.finding.verdict != scenarios::Verdict::usage)
+    for (ListedFailure& failure : digest.failures) {
+        if (failure.status == Status::found) failure.status = Status::is_new;
+        if (!failure.sums_up_others()) ++counts[failure.status];
+        if (!digest.next.empty() || failure.folder.empty()) continue;
+        if (failure.status == Status::is_new &&
+            failure.finding.verdict != scenarios::Verdict::usage)
             digest.next =
                 next_step("mend it, or accept it for now",
-                          "whitewater keep " + shell_word(each.folder) + " --known 'why'");
-        if (each.status == Status::gone)
+                          "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
+        if (failure.status == Status::gone)
             digest.next = fmt::format("next, remove the [[known]] entry for {}; keep its folder\n",
-                                      printable(each.folder));
+                                      printable(failure.folder));
     }
     digest.title = title_of_test(plan);
     const std::string compared =
@@ -123,6 +128,9 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
 
 }  // namespace
 
+// Runs the test, sorts its failures into new, old, known, and gone, and prints and saves the
+// summary. Returns the exit code. Old and known failures don't fail the test, and unattributed ones
+// do only with --fail-unattributed.
 int run_test(const TestPlan& plan, CampaignFolder& folder) {
     // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
@@ -141,10 +149,10 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     if (plan.options.base) excused = ChangeSummary(plan, runs).list_excused();
     entries.insert(entries.end(), excused.begin(), excused.end());
     summary.list_causes(std::move(entries));
-    const auto is_open = [](const ListedFailure& each) {
-        return each.status == Status::unattributed;
+    const auto is_unattributed = [](const ListedFailure& failure) {
+        return failure.status == Status::unattributed;
     };
-    if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_open))
+    if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_unattributed))
         summary.add_problem(scenarios::make_finding(
             scenarios::Verdict::undecided, "campaign.unattributed",
             "it is open whether the base has all failures, and --fail-unattributed asks for that"));

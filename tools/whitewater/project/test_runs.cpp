@@ -98,6 +98,9 @@ void TestRuns::count(RunRecord record) {
     stage_.count(std::move(record));
 }
 
+// Runs the kept failures, the scenario files, and the search. The kept failures come first, because
+// their reruns show which causes are known. With a base, the comparison of the remaining suspects
+// comes last. A test that ends early can't pass, so the summary gets a note of that.
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
     ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
@@ -129,7 +132,8 @@ void TestRuns::retry_kept() {
             const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
             stage_.kept().add(kept, example, trial);
-            for (const auto& each : trial.runs) runs.emplace_back(first_kept_ + i, &example, each);
+            for (const auto& rerun : trial.runs)
+                runs.emplace_back(first_kept_ + i, &example, rerun);
             if (trial.cause && !kept.entry)
                 pipeline_.announce(
                     {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding});
@@ -145,6 +149,9 @@ void TestRuns::retry_kept() {
     }
 }
 
+// Runs an example of the kept failure with this index again, with the options under which it was
+// found. If it passes, try_again() varies it, because a change of timing may only have moved the
+// bug. That takes long for a known failure that was fixed, so the user gets a hint.
 scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& example) {
     const KeptFailure& kept = test_.kept[index];
     const SimulationOptions options = options_of_example(test_, example);
@@ -167,21 +174,21 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
 // Runs the project's scenario files. As with `run`, a vacuous run fails, and so does a `must
 // violate` line that no seed fulfills.
 void TestRuns::run_scenarios() {
-    const std::vector<Scenario>& all = test_.scenarios;
+    const std::vector<Scenario>& files = test_.scenarios;
     std::vector<SeedRange> work;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const Seeds own = own_seeds(all[i]);
-        const Seeds seeds = all[i].setup.must ? own : test_.scenario_seeds.value_or(own);
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        const Seeds own = own_seeds(files[i]);
+        const Seeds seeds = files[i].setup.must ? own : test_.scenario_seeds.value_or(own);
         work.push_back({i, seeds.first, seeds.last});
     }
     Summary& summary = pipeline_.summary();
-    const auto next_after = [&](const RunId& run, ScenarioAnswer answer) {
+    const auto take_result = [&](const RunId& run, ScenarioAnswer answer) {
         const Scenario& scenario = scenario_of(run);
         if (was_interrupted(answer.result)) return AfterRun::nothing;
-        show_progress(fraction_of(run.scenario - first_file_, all.size()), scenario.source.file);
+        show_progress(fraction_of(run.scenario - first_file_, files.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
-        for (FailedRun& each : answer.failures)
-            each.pattern = within(scenario, each.finding, each.pattern);
+        for (FailedRun& failed : answer.failures)
+            failed.pattern = within(scenario, failed.finding, failed.pattern);
         take(run, answer);
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return AfterRun::scenario;
@@ -191,20 +198,20 @@ void TestRuns::run_scenarios() {
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
         return AfterRun::run;
     };
-    const CampaignRequest part{.work = work,
-                        .task = task_of(all, {.options = run_options(test_.options),
-                                              .wants_ingredients = true,
-                                              .reach = SeparationScope::whole_run}),
-                        .scenario_of = [this](const RunId& run) { return scenario_of(run); },
-                        .take = next_after,
-                        .show_progress = [](const Activity&) {},
-                        .run_of =
-                            [this](RunId run) {
-                                return RunId{run.seed, first_file_ + run.scenario};
-                            },
-                        .slow_run_after = std::chrono::minutes(1),
-                        .reach = SeparationScope::whole_run};
-    run_campaign(part, test_.options, summary);
+    const ScenarioTask task{.options = run_options(test_.options),
+                            .wants_ingredients = true,
+                            .reach = SeparationScope::whole_run};
+    const auto run_of = [this](RunId run) { return RunId{run.seed, first_file_ + run.scenario}; };
+    const CampaignRequest request{
+        .work = work,
+        .task = task_of(files, task),
+        .scenario_of = [this](const RunId& run) { return scenario_of(run); },
+        .take = take_result,
+        .show_progress = [](const Activity&) {},
+        .run_of = run_of,
+        .slow_run_after = std::chrono::minutes(1),
+        .reach = SeparationScope::whole_run};
+    run_campaign(request, test_.options, summary);
 }
 
 void TestRuns::finish_comparison() {

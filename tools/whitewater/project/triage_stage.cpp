@@ -30,6 +30,10 @@ scenarios::Exemption excuse_for(const FailedRun& failed, Attribution attribution
 
 }  // namespace
 
+// Removes the run's known failures, and passes it on, or holds it until the comparison with the
+// base has settled its other failures. When a batch is due, the base repeats the waiting failures.
+// Those that it lacks are saved before the slower runs with other seeds begin, so that a kill
+// during these runs loses nothing.
 void TriageStage::count(RunRecord record) {
     pipeline_.label_failures(record);
     const scenarios::RunOfChange run = run_for_triage(record);
@@ -52,8 +56,8 @@ void TriageStage::finish() {
     update_saved_suspects();
     triage_->finish();
     pass_on_settled();
-    std::error_code has_suspects;
-    std::filesystem::remove(folder_, has_suspects);
+    std::error_code ignored;
+    std::filesystem::remove(folder_, ignored);  // only if no suspect is left in it
 }
 
 void TriageStage::pass_on_settled() {
@@ -63,27 +67,29 @@ void TriageStage::pass_on_settled() {
     update_saved_suspects();
 }
 
-// Counts the run as soon as one of its failures is new, or none can become new.
+// Passes a held run on to the pipeline as soon as one of its failures is new, or none can become
+// new. Only new failures fail the run, and the others become exemptions. A run counts only once, so
+// a failure that proves new later is added by itself. Only unsettled failures stay in `held`.
 void TriageStage::pass_on(HeldRun& held) {
     std::vector<FailedRun>& failures = held.record.failures;
     const auto is_settled = [this](const FailedRun& failed) { return triage_->is_settled(failed); };
-    std::vector<FailedRun> new_ones;
+    std::vector<FailedRun> new_failures;
     std::vector<scenarios::Exemption> excuses;
     for (const FailedRun& failed : failures) {
         const Attribution attribution = triage_->attribution_of(failed);
         if (attribution == Attribution::is_new)
-            new_ones.push_back(failed);
+            new_failures.push_back(failed);
         else if (attribution == Attribution::old || is_settled(failed))
             excuses.push_back(excuse_for(failed, attribution));
     }
-    if (new_ones.empty() && !std::all_of(failures.begin(), failures.end(), is_settled)) return;
+    if (new_failures.empty() && !std::all_of(failures.begin(), failures.end(), is_settled)) return;
 
     if (held.is_counted) {
-        for (const FailedRun& failed : new_ones) pipeline_.admit_further(failed);
+        for (const FailedRun& failed : new_failures) pipeline_.admit_further(failed);
     } else {
         RunRecord record = held.record;
         for (const auto& excuse : excuses) record.result.exemptions.push_back(excuse);
-        record.keep_only_failures(new_ones, "a failure that isn't new");
+        record.keep_only_failures(new_failures, "a failure that isn't new");
         pipeline_.admit(std::move(record));
     }
     held.is_counted = true;
@@ -94,7 +100,9 @@ bool TriageStage::is_suspect(const FailedRun& failed) const {
     return triage_->attribution_of(failed) == Attribution::unattributed;
 }
 
-// Leaves one suspect on disk for each ID that has any.
+// Leaves one suspect on disk for each ID that has any, so that a test that is killed loses none. A
+// suspect is a failure of which it is still open whether the base has it. Removes the folders of
+// the failures that have since proved old or new.
 void TriageStage::update_saved_suspects() {
     for (const auto& [key, compared] : triage_->failures()) {
         if (compared.suspect.attribution != Attribution::unattributed) continue;

@@ -32,7 +32,7 @@ std::optional<LaneArrow> arrow_of(const sim::Record& event) {
     return std::nullopt;
 }
 
-// Screen readers skip the picture, because the sentences say the same.
+// Wraps the shapes in an SVG element. Screen readers skip it, because the sentences say the same.
 std::string svg_element(const std::string& shapes) {
     return R"(<svg aria-hidden="true">)" + shapes + "</svg>";
 }
@@ -54,6 +54,8 @@ std::string EventLanes::names() const {
     return svg_element(shapes);
 }
 
+// Returns the SVG beside one event's sentence: a piece of each lane, a dot on the event's own, and
+// an arrow if the event is a message. A cross marks a crash, and the end of a lost message.
 std::string EventLanes::row(const sim::Record& event) const {
     std::string shapes;
     for (const NodeId lane : lanes_)
@@ -83,7 +85,7 @@ std::string EventLanes::position_of(NodeId lane) const {
     return fmt::format("{}%", (100 * index + 50) / lanes_.size());
 }
 
-// A path can't use percentages, but a nested SVG element can.
+// Moves a shape to its lane. A path can't use percentages, but a nested SVG element can.
 std::string EventLanes::shape_on(NodeId lane, std::string_view shape) const {
     return fmt::format(R"(<svg x="{}" y="{}">{}</svg>)", position_of(lane), mark_y, shape);
 }

@@ -23,8 +23,8 @@ using DetailsSource = std::function<const FailureDetails&(const std::string&)>;
 // The most bytes of HTML for each part of the page. A part may exceed its share by its last item,
 // but the page still stays below a million bytes.
 constexpr std::size_t max_bytes_of_explanations = 400'000;
-constexpr std::size_t max_bytes_per_kind =
-    60'000;  // for one kind of findings, without explanations
+// For one kind of findings, without their explanations.
+constexpr std::size_t max_bytes_per_kind = 60'000;
 constexpr std::size_t max_bytes_per_list = 10'000;
 constexpr std::size_t longest_name = 300;
 constexpr std::size_t longest_fact = 600;
@@ -35,11 +35,11 @@ constexpr std::array<std::string_view, 5> kind_names = {"harm", "hazard", "other
                                                         "known"};
 constexpr std::array<std::string_view, 3> state_names = {"passed", "failed", "unfinished"};
 
-// Returns the text as HTML of about `most` bytes. REQUIRES: it is printable.
-std::string markup_of(std::string_view text, std::size_t most) {
+// Returns the text as HTML of about `max_bytes` bytes. REQUIRES: it is printable.
+std::string markup_of(std::string_view text, std::size_t max_bytes) {
     std::string html;
     for (const char c : text) {
-        if (html.size() >= most && starts_character(c)) return html + " […]";
+        if (html.size() >= max_bytes && starts_character(c)) return html + " […]";
         if (c == '<' || c == '>' || c == '&' || c == '"')
             html += fmt::format("&#{};", static_cast<int>(c));
         else
@@ -48,8 +48,8 @@ std::string markup_of(std::string_view text, std::size_t most) {
     return html;
 }
 
-std::string html_of(std::string_view text, std::size_t most = longest_sentence) {
-    return markup_of(printable(text), most);
+std::string html_of(std::string_view text, std::size_t max_bytes = longest_sentence) {
+    return markup_of(printable(text), max_bytes);
 }
 
 // Returns a relative address, in which no part of a name can be a scheme, a host, or a query.
@@ -64,12 +64,13 @@ std::string relative_url(std::string_view path) {
     return address;
 }
 
-std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all) {
+std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all_runs) {
     if (finding.runs == 0) return "all runs together";
-    const double percent = 100.0 * static_cast<double>(finding.runs) / static_cast<double>(all);
+    const double percent =
+        100.0 * static_cast<double>(finding.runs) / static_cast<double>(all_runs);
     const std::string share = percent < 0.1 ? "below 0.1" : fmt::format("{:.3g}", percent);
-    return fmt::format("{} of {} ({}%), first with {}", finding.runs, counted(all, "run"), share,
-                       html_of(finding.first_run, longest_name));
+    return fmt::format("{} of {} ({}%), first with {}", finding.runs, counted(all_runs, "run"),
+                       share, html_of(finding.first_run, longest_name));
 }
 
 std::string picture_of(const std::vector<scenarios::ShortExplanation::Event>& events) {
@@ -112,8 +113,9 @@ std::string html_of(const FailureDetails& details) {
     return links.empty() ? html : html + "<p class=\"links\">" + links + "</p>\n";
 }
 
-// The first run may lose a write on n4, and the shrunk one on n1. The picture shows the shrunk run,
-// so the sentence above it must describe that one.
+// Returns the sentence that says what went wrong. The first run may lose a write on n4, and the
+// shrunk one on n1. The picture shows the shrunk run, so the sentence above it must describe that
+// one.
 std::string loss_sentence(const CampaignPage::Finding& finding, const FailureDetails* details) {
     if (details == nullptr || !details->opening) return finding.sentence;
     return fmt::to_string(fmt::join(details->opening->losses, " "));
@@ -160,6 +162,9 @@ class FindingList {
 
     std::size_t size_without_details() const { return list_.size() - size_of_details_; }
 
+    // Appends a finding as a section that the reader can unfold. Only the first starts unfolded. It
+    // gets the explanation from its folder as long as the page has room, and otherwise that
+    // folder's path.
     void add(const CampaignPage::Finding& finding) {
         const bool has_details =
             !finding.folder.empty() && size_of_details_ <= max_bytes_of_explanations;
@@ -217,8 +222,10 @@ std::string list_of(const std::vector<CampaignPage::Item>& items) {
 std::string group_of(std::string_view name, std::string_view title,
                      const std::vector<CampaignPage::Item>& items) {
     if (items.empty()) return {};
-    const bool are_short = std::all_of(items.begin(), items.end(),
-                                       [](const auto& item) { return item.remark.size() < 16; });
+    constexpr std::size_t long_remark = 16;  // shorter ones fit in several columns
+    const bool are_short = std::all_of(
+        items.begin(), items.end(),
+        [](const CampaignPage::Item& item) { return item.remark.size() < long_remark; });
     return fmt::format("<div class=\"{}{}\"><h3>{}</h3>{}</div>\n", name, are_short ? " short" : "",
                        title, list_of(items));
 }
@@ -240,6 +247,9 @@ std::string section_of(const CampaignPage::Coverage& coverage) {
 
 }  // namespace
 
+// Returns the whole page: the verdict, the findings, what the runs have exercised, and what didn't
+// count. Its text may come from the Raft under test, so all of it is escaped, and the page's policy
+// forbids scripts and requests.
 std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
     std::string html(start_of_campaign_page);
     html += fmt::format(

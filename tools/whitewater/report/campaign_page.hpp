@@ -23,13 +23,13 @@ struct CampaignPage {
         Kind kind{};
         std::string id;
         std::string sentence;
-        std::uint64_t runs = 0;   // that have it; 0 if only all runs together show it
+        std::uint64_t runs = 0;   // the runs that have it; 0 if only all runs together show it
         std::string first_run{};  // "seed 2"
-        std::string command{};    // that repeats the first run
+        std::string command{};    // repeats the first run
         std::string folder{};
-        std::string title{};  // its plain name, such as "stale read"
-        Words facts{};        // sentences about its cause
-        std::string label{};  // if set, shown instead of the name of its kind
+        std::string title{};               // its plain name, such as "stale read"
+        std::vector<std::string> facts{};  // sentences about its cause
+        std::string label{};               // if set, shown instead of the name of its kind
     };
 
     // A check, a fault, or a feature.
@@ -49,7 +49,7 @@ struct CampaignPage {
     State state{};
     std::string verdict;  // "FAILED: safety"
     std::string figures;
-    Words facts;  // lines about what the campaign ran
+    std::vector<std::string> facts;  // lines about what the campaign ran
     std::uint64_t runs = 0;
     std::vector<Finding> findings;
     std::vector<Coverage> coverage;

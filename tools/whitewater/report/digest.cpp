@@ -19,8 +19,8 @@ using scenarios::Verdict;
 
 namespace {
 
-Words resemblance_sentences(const ListedFailure& failure) {
-    Words sentences;
+std::vector<std::string> resemblance_sentences(const ListedFailure& failure) {
+    std::vector<std::string> sentences;
     for (const SimilarBug& bug : failure.resembles)
         sentences.push_back(bug.words_before_link() + " " + bug.link);
     return sentences;
@@ -43,7 +43,10 @@ nlohmann::ordered_json text_or_null(std::string_view text) {
     return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
 }
 
+// Returns a failure as an object of the JSON summary. Each field is always there, with null for an
+// empty text, so that programs needn't test for it.
 nlohmann::ordered_json failure_json(const ListedFailure& failure) {
+    // In the order of ListedFailure::Status.
     constexpr std::array statuses = {"found", "new",  "unattributed", "old",
                                      "known", "gone", "fixed"};
     const scenarios::Finding& finding = failure.finding;
@@ -74,11 +77,11 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
 
 nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
     auto list = nlohmann::ordered_json::array();
-    for (const ListedRemark& each : remarks)
-        list.push_back({{"id", each.id},
-                        {"sentence", each.sentence},
-                        {"runs", each.runs},
-                        {"first_run", text_or_null(each.first_run)}});
+    for (const ListedRemark& remark : remarks)
+        list.push_back({{"id", remark.id},
+                        {"sentence", remark.sentence},
+                        {"runs", remark.runs},
+                        {"first_run", text_or_null(remark.first_run)}});
     return list;
 }
 
@@ -92,9 +95,10 @@ Urgency urgency_of(const scenarios::Finding& finding) {
 }
 
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
-    const auto rank = [](const ListedFailure& each) {
-        return std::pair(std::max(each.status, ListedFailure::Status::is_new),
-                         urgency_of(each.finding));
+    // `found` ranks as `is_new`, because both fail.
+    const auto rank = [](const ListedFailure& failure) {
+        return std::pair(std::max(failure.status, ListedFailure::Status::is_new),
+                         urgency_of(failure.finding));
     };
     std::stable_sort(failures.begin(), failures.end(),
                      [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
@@ -117,6 +121,8 @@ std::string id_or_files_of(const ListedFailure& failure) {
     return fmt::to_string(fmt::join(failure.scenario_files, ", "));
 }
 
+// Returns one line for all failures that the base has, too, since they need no attention. A single
+// one gets its ID and its runs. Several get only their common names, or the files of failed steps.
 std::string old_failures_line(const std::vector<ListedFailure>& failures) {
     constexpr std::size_t room_for_files = 60;
     std::vector<ListedFailure> old = worst_first(failures);
@@ -125,7 +131,7 @@ std::string old_failures_line(const std::vector<ListedFailure>& failures) {
     if (old.size() == 1)
         return fmt::format("{}: {}   in {}", title_of(old[0]), id_or_files_of(old[0]),
                            counted(old[0].runs, "run"));
-    Words names;
+    std::vector<std::string> names;
     std::set<std::string> files;
     for (const ListedFailure& failure : old) {
         const std::string title = title_of(failure);
@@ -144,7 +150,7 @@ std::string verdict_line(const Digest& digest) {
     return fmt::format("{}{}: {}", has_failed ? "FAILED  " : "", name_of(worst), digest.totals);
 }
 
-std::string abbreviated_list(const Words& items, std::size_t room) {
+std::string abbreviated_list(const std::vector<std::string>& items, std::size_t room) {
     const auto rest_after = [&items](std::size_t count) {
         return count == items.size() ? "" : fmt::format(", and {} more", items.size() - count);
     };
@@ -157,11 +163,15 @@ std::string abbreviated_list(const Words& items, std::size_t room) {
     return text;
 }
 
-Words facts_about(const ListedFailure& failure, Length length) {
+// Returns sentences on a failure's cause: a hint, what it needs, the harm that it leads to, and
+// where else it shows. The brief form shortens those that are less important.
+std::vector<std::string> facts_about(const ListedFailure& failure, Length length) {
     constexpr std::size_t one_line = 73;
-    Words facts;
-    const auto add = [&](const std::string& opening, const Words& items, Length of_list) {
-        const std::size_t room = of_list == Length::brief ? one_line - opening.size() : SIZE_MAX;
+    std::vector<std::string> facts;
+    const auto add = [&](const std::string& opening, const std::vector<std::string>& items,
+                         Length list_length) {
+        const std::size_t room =
+            list_length == Length::brief ? one_line - opening.size() : SIZE_MAX;
         if (!items.empty()) facts.push_back(opening + abbreviated_list(items, room));
     };
     if (!failure.finding.hint.empty() && !failure.was_printed)
@@ -177,11 +187,13 @@ Words facts_about(const ListedFailure& failure, Length length) {
     return facts;
 }
 
-Words untried_lines(const Digest& digest, Length length) {
+// Returns a line for each feature that no run has tried. The brief form has at most three lines,
+// and its last one only names the features that don't fit.
+std::vector<std::string> untried_lines(const Digest& digest, Length length) {
     constexpr std::size_t most_lines = 3;
     const bool all_fit = length == Length::complete || digest.untried.size() <= most_lines;
-    Words lines;
-    Words rest;
+    std::vector<std::string> lines;
+    std::vector<std::string> rest;
     for (const UntriedFeature& feature : digest.untried) {
         if (all_fit || lines.size() + 1 < most_lines)
             lines.push_back(feature.sentence);
@@ -194,6 +206,7 @@ Words untried_lines(const Digest& digest, Length length) {
     return lines;
 }
 
+// Returns the summary for --json. Programs rely on its fields, so new information gets a new field.
 nlohmann::ordered_json to_json(const Digest& digest) {
     auto failures = nlohmann::ordered_json::array();
     // Programs for earlier versions may take any status that they don't know for a failure.
@@ -209,7 +222,7 @@ nlohmann::ordered_json to_json(const Digest& digest) {
                              {"function", name},
                              {"called", was_called},
                              {"missed_lines", missed_lines}});
-    Words notes = digest.notes;
+    std::vector<std::string> notes = digest.notes;
     // Programs for earlier versions may expect that there is always a note.
     notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));
     auto untried = nlohmann::ordered_json::array();

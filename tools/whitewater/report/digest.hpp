@@ -31,22 +31,23 @@ struct ListedFailure {
     enum class Status : std::uint8_t { found, is_new, unattributed, old, known, gone, fixed };
     Status status{};
     scenarios::Finding finding{};  // for an ID from --known: only the ID, and Verdict::passed
-    Words other_ids{};             // of findings that follow from the same cause
-    Words advice{};                // the IDs of advice about the rules that failed here
-    Words needs{};                 // what the failure needs, such as "a snapshot"
-    std::uint64_t runs = 0;        // that have it; 0 also if only all runs together show it
-    std::string first_run{};       // "seed 3 of X"
-    std::string command{};         // that repeats the first run
+    std::vector<std::string> other_ids{};  // of findings that follow from the same cause
+    std::vector<std::string> advice{};     // the IDs of advice about the rules that failed here
+    std::vector<std::string> needs{};      // what the failure needs, such as "a snapshot"
+    std::uint64_t runs = 0;   // the runs that have it; 0 also if only all runs together show it
+    std::string first_run{};  // "seed 3 of X"
+    std::string command{};    // repeats the first run
     std::string folder{};
     std::string harm{};    // what the broken rule leads to, such as a lost write
     std::string reason{};  // why it is known
     std::string link{};
-    Words notes{};                   // more lines, which are never cut, such as a command
-    Words other_scenarios{};         // in which it happened, too
-    bool was_printed = false;        // the terminal already shows its sentence
+    std::vector<std::string> notes{};  // more lines, which are never cut, such as a command
+    std::vector<std::string> other_scenarios{};  // in which it happened, too
+    bool was_printed = false;                    // the terminal already shows its sentence
     std::string first_difference{};  // where the version before the change first acts differently
     std::vector<SimilarBug> resembles{};
-    std::set<std::string> scenario_files{};  // if it is a step of these that fails, with a base
+    // For a failed step in a test with a base: the files that have this step.
+    std::set<std::string> scenario_files{};
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
@@ -84,7 +85,7 @@ struct UnreachedFunction {
 struct Digest {
     std::string title{};
     std::vector<ListedFailure> failures{};  // in any order
-    Words notes{};                          // warnings and other remarks, one line each
+    std::vector<std::string> notes{};       // warnings and other remarks, one line each
     std::vector<UntriedFeature> untried{};  // the most important first
     std::string details{};                  // the lines that only --verbose prints
     std::string next{};                     // the lines that suggest a command
@@ -94,7 +95,7 @@ struct Digest {
     // Only JSON has these. People get them as notes, details, and totals.
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
-    Words checked{};
+    std::vector<std::string> checked{};
     std::vector<ListedRemark> advice{};
     std::vector<ListedRemark> exemptions{};
     std::vector<ListedRemark> not_applicable{};
@@ -122,12 +123,12 @@ std::string verdict_line(const Digest& digest);
 
 enum class Length : std::uint8_t { brief, complete };
 // Returns what is known about the cause, as sentences: what it needs, and what it leads to.
-Words facts_about(const ListedFailure& failure, Length length);
+std::vector<std::string> facts_about(const ListedFailure& failure, Length length);
 // Returns the lines about what no run has tried. The brief form has at most three, whose last one
 // names all that don't fit.
-Words untried_lines(const Digest& digest, Length length);
+std::vector<std::string> untried_lines(const Digest& digest, Length length);
 // Returns "a, b, and 3 more" with as many items as fit in `room` bytes, but at least one.
-std::string abbreviated_list(const Words& items, std::size_t room);
+std::string abbreviated_list(const std::vector<std::string>& items, std::size_t room);
 
 // Returns the text for a terminal with this many columns. With 0, nothing is wrapped.
 std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);

@@ -54,6 +54,9 @@ std::string markdown_explanation(const ListedFailure& failure) {
     return text;
 }
 
+// Returns the section for a failure that needs attention: what happened and why, what is known
+// about its cause, and how to repeat it. Its text may come from the Raft under test, so it is
+// escaped.
 std::string markdown_section(const ListedFailure& failure) {
     std::string text =
         fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
@@ -87,7 +90,7 @@ std::string markdown_row(const ListedFailure& failure) {
 }
 
 // Joins as many of the parts as fit, and counts the others.
-std::string join_within_limit(const Words& parts, std::size_t share) {
+std::string join_within_limit(const std::vector<std::string>& parts, std::size_t share) {
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (text.size() + parts[i].size() > share)
@@ -100,16 +103,19 @@ std::string join_within_limit(const Words& parts, std::size_t share) {
 
 }  // namespace
 
+// Returns the summary for a pull request. A failure that needs attention gets a section, a known,
+// gone, or fixed one a row of a table, and all old ones share a note. Each part has a limit, so
+// that the whole fits into a comment on GitHub.
 std::string to_markdown(const Digest& digest) {
-    Words sections;
-    Words rows;
-    for (const ListedFailure& each : worst_first(digest.failures)) {
-        if (each.needs_attention())
-            sections.push_back(markdown_section(each));
-        else if (each.status != ListedFailure::Status::old)
-            rows.push_back(markdown_row(each));
+    std::vector<std::string> sections;
+    std::vector<std::string> rows;
+    for (const ListedFailure& failure : worst_first(digest.failures)) {
+        if (failure.needs_attention())
+            sections.push_back(markdown_section(failure));
+        else if (failure.status != ListedFailure::Status::old)
+            rows.push_back(markdown_row(failure));
     }
-    Words notes;
+    std::vector<std::string> notes;
     if (const std::string old = old_failures_line(digest.failures); !old.empty())
         notes.push_back(markdown_line("old, because the base has it, too: " + old));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));

@@ -25,9 +25,9 @@ namespace {
 // nothing at all of a larger one.
 void append_to_step_summary(const std::string& file, const std::string& markdown) {
     constexpr std::uintmax_t limit = std::uintmax_t{1} << 20;
-    std::error_code none;
+    std::error_code ignored;
     const Result<Bytes> earlier =
-        std::filesystem::exists(file, none) ? read_file(file, limit) : Result<Bytes>(Bytes());
+        std::filesystem::exists(file, ignored) ? read_file(file, limit) : Result<Bytes>(Bytes());
     if (!earlier)
         return print_unwritten("cannot add to " + file + ": " + earlier.errors().front().message);
     std::string text(as_text(earlier.value()));
@@ -62,8 +62,8 @@ DigestOptions digest_options_in(const Parsed& parsed) {
 void write_markdown(const Digest& digest, const DigestOptions& options) {
     const std::string& file = options.markdown_file;
     if (file.empty()) return;
-    const char* const of_step = std::getenv("GITHUB_STEP_SUMMARY");
-    if (of_step != nullptr && *of_step != 0 && is_one_file(file, of_step))
+    const char* const step_summary = std::getenv("GITHUB_STEP_SUMMARY");
+    if (step_summary != nullptr && *step_summary != 0 && is_one_file(file, step_summary))
         append_to_step_summary(file, to_markdown(digest));
     else
         write_file(file, to_markdown(digest));

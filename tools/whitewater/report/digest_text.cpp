@@ -22,18 +22,19 @@ constexpr std::size_t text_width = 80 - label_width;
 // reason to show, so one line each would only take room.
 std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> failures) {
     constexpr std::size_t few = 5;
-    const auto is_word = [](const ListedFailure& each) {
-        return each.status == ListedFailure::Status::known &&
-               each.finding.verdict == scenarios::Verdict::passed && each.reason.empty();
+    const auto is_known_by_id = [](const ListedFailure& failure) {
+        return failure.status == ListedFailure::Status::known &&
+               failure.finding.verdict == scenarios::Verdict::passed && failure.reason.empty();
     };
-    Words words;
-    for (const ListedFailure& each : failures)
-        if (is_word(each)) words.push_back(each.finding.id);
-    if (words.size() <= few) return failures;
-    std::erase_if(failures, is_word);
+    std::vector<std::string> ids;
+    for (const ListedFailure& failure : failures)
+        if (is_known_by_id(failure)) ids.push_back(failure.finding.id);
+    if (ids.size() <= few) return failures;
+    std::erase_if(failures, is_known_by_id);
     failures.push_back({ListedFailure::Status::known});
-    failures.back().finding.id =
-        fmt::format("{} failures: {}", words.size(), abbreviated_list(words, text_width - 15));
+    constexpr std::size_t room_for_count = 15;  // for the words before the IDs
+    failures.back().finding.id = fmt::format("{} failures: {}", ids.size(),
+                                             abbreviated_list(ids, text_width - room_for_count));
     return failures;
 }
 
@@ -41,22 +42,25 @@ class DigestText {
   public:
     DigestText(Length length, std::size_t columns) : length_(length), columns_(columns) {}
 
-    std::string of(const Digest& digest) {
+    // Returns the summary, with the worst failures first and the verdict last. In the brief form,
+    // only a failure that needs attention gets a paragraph. Any other gets a line, and all old ones
+    // share one.
+    std::string text_of(const Digest& digest) {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
         const std::vector<ListedFailure> failures =
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         std::string old_failures = old_failures_line(failures);
-        for (const ListedFailure& each : failures) {
-            if (each.needs_attention() || !is_brief())
-                add_paragraph(each);
-            else if (each.status == ListedFailure::Status::old)
-                add(std::exchange(old_failures, ""), label_of(each));
+        for (const ListedFailure& failure : failures) {
+            if (failure.needs_attention() || !is_brief())
+                add_paragraph(failure);
+            else if (failure.status == ListedFailure::Status::old)
+                add(std::exchange(old_failures, ""), label_of(failure));
             else
-                add_one_line(each);
+                add_one_line(failure);
         }
         if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
         add_notes(digest);
-        const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";
+        const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";  // only on a terminal
         return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
 
@@ -68,8 +72,8 @@ class DigestText {
     void add(const std::string& words, const std::string& label = "") {
         if (words.empty()) return;
         const std::string line = fmt::format("{:<{}} {}", label, label_width - 1, printable(words));
-        const bool stays = columns_ <= label_width || words.starts_with("whitewater ");
-        text_ += (stays ? line : wrapped(line, columns_, label_width)) + "\n";
+        const bool stays_whole = columns_ <= label_width || words.starts_with("whitewater ");
+        text_ += (stays_whole ? line : wrapped(line, columns_, label_width)) + "\n";
     }
 
     // Appends words that are wrapped as an explanation is, also in a pipe.
@@ -94,6 +98,8 @@ class DigestText {
         for (const std::string& note : failure.notes) add(note);
     }
 
+    // Appends a failure's label, name, and number of runs. If they don't fit in one line, the runs
+    // get a line of their own.
     void add_heading(const ListedFailure& failure) {
         std::string name = title_of(failure);
         const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
@@ -180,7 +186,7 @@ class DigestText {
 }  // namespace
 
 std::string to_text(const Digest& digest, Length length, std::size_t columns) {
-    return DigestText(length, columns).of(digest);
+    return DigestText(length, columns).text_of(digest);
 }
 
 }  // namespace whitewater::tools

@@ -51,6 +51,8 @@ std::string content_of(const JunitCase& test) {
 
 }  // namespace
 
+// Returns a JUnit file with one suite, which has all cases and their totals. CI servers read that
+// format. `title` is the `classname` of each case.
 std::string junit_text(const std::string& title, const std::vector<JunitCase>& cases) {
     std::string text;
     Duration time;

@@ -21,7 +21,9 @@ void add_check(const scenarios::Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding.subcase) : "";
-    json["severity"] = !is_violation ? "" : is_property(*check) ? "property" : "rule";
+    const char* severity = "";
+    if (is_violation) severity = is_property(*check) ? "property" : "rule";
+    json["severity"] = severity;
 }
 
 OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
@@ -35,6 +37,8 @@ OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
             {"complaint", opening.complaint}};
 }
 
+// Returns one step of the explanation, with the events, entries, and servers that the page
+// highlights for it. A step that violates a check gets a title, from the finding at the same event.
 OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Finding>& findings) {
     scenarios::Subcase subcase{};
     for (const scenarios::Finding& finding : findings)
@@ -65,6 +69,8 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trac
     return report;
 }
 
+// Returns the verdict, the findings, and the explanation as JSON, which the replay page embeds in a
+// script element.
 std::string report_json(const ReplayReport& report) {
     OrderedJson json;
     json["verdict"] = name_of(report.verdict);
@@ -84,8 +90,9 @@ std::string report_json(const ReplayReport& report) {
     json["reproduction"] = report.reproduction;
     std::string text = json.dump(-1, ' ', true, OrderedJson::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.
-    for (std::size_t at = text.find('<'); at != std::string::npos; at = text.find('<', at))
-        text.replace(at, 1, "\\u003c");
+    for (std::size_t bracket = text.find('<'); bracket != std::string::npos;
+         bracket = text.find('<', bracket))
+        text.replace(bracket, 1, "\\u003c");
     return text;
 }
 

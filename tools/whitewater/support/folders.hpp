@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/base/result.hpp"
 #include "tools/whitewater/support/words.hpp"
@@ -18,17 +19,17 @@ std::filesystem::path installed_folder(const char* name);
 bool is_system_junk(const std::string& path);
 
 // Returns the sorted paths of everything in a folder, or why it can't be read.
-Result<Words> entries_of(const std::string& folder);
+Result<std::vector<std::string>> entries_of(const std::string& folder);
 
 // Returns the sorted paths of the files in `folder` and below that have this extension. Skips what
 // is_system_junk() names, with a note if that is a folder or has the extension. Fails if any other
 // folder can't be read, because files would be missing.
-Result<Words> files_below(const std::string& folder, std::string_view extension);
+Result<std::vector<std::string>> files_below(const std::string& folder, std::string_view extension);
 
 // Returns the files in the folder and below it, each only once, and without what is_system_junk()
 // names. They are sorted, with 9 before 10. Jepsen saves one history as history.edn, history.txt,
 // and jepsen.log, so its folders give only the first of these that isn't empty.
-Result<Words> files_in_folder(const std::string& folder);
+Result<std::vector<std::string>> files_in_folder(const std::string& folder);
 
 // Removes a folder in such a way that a killed process leaves all or nothing under its name. A
 // folder that can't be removed stays.

@@ -34,14 +34,18 @@ Encoding encoding_of(ByteView bytes) {
     if (sim::is_binary_trace(bytes)) return Encoding::binary;
     if (start.starts_with("\xFF\xFE\0\0"sv) || start.starts_with("\0\0\xFE\xFF"sv))
         return Encoding::utf32;
-    const auto is_text_at = [start](std::size_t first) {
-        constexpr std::size_t tested = 8;
-        for (std::size_t i = 0; i < tested; ++i)
-            if (i >= start.size() || (start[i] == 0) == (i % 2 == first)) return false;
+    // Tests whether each pair of bytes has its character at this offset, and a zero at the other.
+    const auto has_ascii_at = [start](std::size_t offset) {
+        constexpr std::size_t tested_bytes = 8;
+        if (start.size() < tested_bytes) return false;
+        for (std::size_t i = 0; i < tested_bytes; ++i) {
+            const bool should_be_zero = i % 2 != offset;
+            if ((start[i] == 0) != should_be_zero) return false;
+        }
         return true;
     };
-    if (start.starts_with("\xFF\xFE") || is_text_at(0)) return Encoding::utf16_little;
-    if (start.starts_with("\xFE\xFF") || is_text_at(1)) return Encoding::utf16_big;
+    if (start.starts_with("\xFF\xFE") || has_ascii_at(0)) return Encoding::utf16_little;
+    if (start.starts_with("\xFE\xFF") || has_ascii_at(1)) return Encoding::utf16_big;
     const bool has_zero = start.substr(0, start.find('\n')).find('\0') != std::string_view::npos;
     return has_zero ? Encoding::binary : Encoding::utf8;
 }
@@ -63,17 +67,20 @@ std::optional<std::string_view> unsupported_compressor(ByteView bytes) {
     return std::nullopt;
 }
 
+// Reads the whole file, or returns an error if it exceeds `max_input_bytes`. A binary file that is
+// no trace gives only its first block, which is enough to reject it.
 Result<Bytes> read_up_to_limit(std::FILE* file, const std::string& name) {
     std::error_code unknown_size;  // of a pipe, for example
     const std::uintmax_t size =
         std::filesystem::file_size(file == stdin ? "/dev/stdin" : name, unknown_size);
     Bytes bytes;
     std::array<std::uint8_t, 1 << 16> block{};
-    while (const std::size_t got = std::fread(block.data(), 1, block.size(), file)) {
-        const ByteView part(block.data(), got);
+    while (const std::size_t count = std::fread(block.data(), 1, block.size(), file)) {
+        const ByteView part(block.data(), count);
         if (bytes.empty() && encoding_of(part) == Encoding::binary && !sim::is_binary_trace(part))
             return Bytes(part.begin(), part.end());
-        if (std::max<std::uint64_t>(unknown_size ? 0 : size, bytes.size() + got) > max_input_bytes)
+        if (std::max<std::uint64_t>(unknown_size ? 0 : size, bytes.size() + count) >
+            max_input_bytes)
             return too_large_input(name);
         if (bytes.empty() && !unknown_size) bytes.reserve(size);
         bytes.insert(bytes.end(), part.begin(), part.end());
@@ -93,14 +100,14 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
     Bytes bytes(std::min(usual_ratio * packed.size(), max_input_bytes));
     std::size_t size = 0;
     while (std::any_of(packed.begin(), packed.end(), [](std::uint8_t byte) { return byte != 0; })) {
-        std::size_t used = 0;
-        std::size_t made = 0;
-        const libdeflate_result result =
-            libdeflate_gzip_decompress_ex(unpacker.get(), packed.data(), packed.size(),
-                                          bytes.data() + size, bytes.size() - size, &used, &made);
+        std::size_t bytes_read = 0;
+        std::size_t bytes_written = 0;
+        const libdeflate_result result = libdeflate_gzip_decompress_ex(
+            unpacker.get(), packed.data(), packed.size(), bytes.data() + size, bytes.size() - size,
+            &bytes_read, &bytes_written);
         if (result == LIBDEFLATE_SUCCESS) {
-            packed = packed.subspan(used);
-            size += made;
+            packed = packed.subspan(bytes_read);
+            size += bytes_written;
             continue;
         }
         if (result != LIBDEFLATE_INSUFFICIENT_SPACE)
@@ -108,9 +115,11 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
                          "this gzip file is damaged or was cut off; unless it is a trace, pipe "
                          "what zcat can read of it to '-'");
         if (bytes.size() == max_input_bytes) return too_large_input(name);
+        // The last byte is the highest of the stored size, unless the file was cut off.
         if (packed.back() > max_input_bytes >> 24)
             return too_large_input(name, "this gzip file was cut off, or unpacks to");
         const std::size_t larger = std::min<std::uint64_t>(4 * bytes.size(), max_input_bytes);
+        // Free the old buffer before the larger one is allocated, and then try this member again.
         bytes.resize(size);
         bytes.shrink_to_fit();
         bytes.resize(larger);
@@ -119,23 +128,37 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
     return bytes;
 }
 
+// Converts UTF-16 to UTF-8. Half of a surrogate pair becomes the replacement character, and an odd
+// byte at the end is dropped.
 Bytes from_utf16(ByteView bytes, Encoding encoding) {
-    const std::size_t high = encoding == Encoding::utf16_big ? 0 : 1;
-    const auto unit = [&](std::size_t at) -> std::uint32_t {
-        return at + 1 < bytes.size() ? 256U * bytes[at + high] + bytes[at + 1 - high] : 0;
+    constexpr std::uint32_t replacement_character = 0xFFFD;
+    const auto is_high_surrogate = [](std::uint32_t unit) {
+        return unit >= 0xD800 && unit <= 0xDBFF;
+    };
+    const auto is_low_surrogate = [](std::uint32_t unit) {
+        return unit >= 0xDC00 && unit <= 0xDFFF;
+    };
+    const std::size_t high_byte = encoding == Encoding::utf16_big ? 0 : 1;
+    const auto unit_at = [&](std::size_t offset) -> std::uint32_t {
+        if (offset + 1 >= bytes.size()) return 0;
+        return 256U * bytes[offset + high_byte] + bytes[offset + 1 - high_byte];
     };
     std::string text;
-    for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
-        std::uint32_t point = unit(at);
-        if (point >> 10 == 0x36 && unit(at + 2) >> 10 == 0x37) {
-            at += 2;
-            point = 0x10000 + ((point & 0x3FF) << 10) + (unit(at) & 0x3FF);
+    for (std::size_t offset = 0; offset + 1 < bytes.size(); offset += 2) {
+        std::uint32_t point = unit_at(offset);
+        if (is_high_surrogate(point) && is_low_surrogate(unit_at(offset + 2))) {
+            offset += 2;
+            point = 0x10000 + ((point & 0x3FF) << 10) + (unit_at(offset) & 0x3FF);
+        } else if (is_high_surrogate(point) || is_low_surrogate(point)) {
+            point = replacement_character;
         }
-        linearizability::append_utf8(text, point >> 11 == 0x1B ? 0xFFFD : point);
+        linearizability::append_utf8(text, point);
     }
     return {text.begin(), text.end()};
 }
 
+// Removes a byte order mark, and zeros or a DOS marker at the end. If no line ends with a line
+// feed, carriage returns become line feeds.
 void strip_file_markers(Bytes& bytes) {
     constexpr std::string_view mark = "\xEF\xBB\xBF";
     constexpr std::uint8_t end_of_dos_file = 0x1A;
@@ -157,6 +180,8 @@ Result<Bytes> read_input(const std::string& name) {
     return bytes ? decoded_input(std::move(bytes.value()), name) : bytes.errors();
 }
 
+// Unpacks gzip, and converts text to plain UTF-8, so that the readers of all formats get the same.
+// Returns an error that says what to do for other compressors, and for UTF-32.
 Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
     if (encoding_of(bytes) == Encoding::gzip) {
         Result<Bytes> inner = unpacked(bytes, name);

@@ -32,8 +32,8 @@ std::string fitted(const std::string& text) {
 }
 
 void paint_first(std::string& line, const std::string& part, Style style) {
-    if (const std::size_t at = line.find(part); at != std::string::npos)
-        line.replace(at, part.size(), painted(part, style));
+    if (const std::size_t start = line.find(part); start != std::string::npos)
+        line.replace(start, part.size(), painted(part, style));
 }
 
 }  // namespace

@@ -31,7 +31,8 @@ std::optional<std::string> git_output(const std::filesystem::path& folder,
     return output;
 }
 
-Words git_list(const std::filesystem::path& folder, const std::string& arguments) {
+std::vector<std::string> git_list(const std::filesystem::path& folder,
+                                  const std::string& arguments) {
     return split_at_each(git_output(folder, arguments).value_or(""), '\0');
 }
 

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "tools/whitewater/support/words.hpp"
 
@@ -23,6 +24,7 @@ std::optional<std::string> git_output(const std::filesystem::path& folder,
                                       const std::string& arguments);
 
 // Returns the items that git lists for these arguments, which include -z; none if it fails.
-Words git_list(const std::filesystem::path& folder, const std::string& arguments);
+std::vector<std::string> git_list(const std::filesystem::path& folder,
+                                  const std::string& arguments);
 
 }  // namespace whitewater::tools

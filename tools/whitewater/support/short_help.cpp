@@ -27,6 +27,8 @@ std::string_view before_first(std::string_view mark, std::string_view text) {
 
 }  // namespace
 
+// Returns the text of -h, which fits on a screen: the first sentence of `about`, and the first
+// clause about each option. A command with many options shows only the everyday ones.
 std::string short_help(std::string_view about,
                        const boost::program_options::options_description& options) {
     const std::string sentence(before_first(". ", before_first(".\n", about)));

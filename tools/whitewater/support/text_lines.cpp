@@ -17,17 +17,20 @@ namespace {
 // Returns the size of the first word of a command, as a shell reads it.
 std::size_t size_of_shell_word(std::string_view command) {
     char quote = 0;  // the open quote: ', ", or $ for $'
-    std::size_t at = 0;
-    for (; at < command.size() && (quote != 0 || command[at] != ' '); ++at) {
-        const char c = command[at];
-        if (c == '\\' && quote != '\'')
-            ++at;
-        else if (quote == 0 && (c == '\'' || c == '"'))
-            quote = c == '\'' && at > 0 && command[at - 1] == '$' ? '$' : c;
-        else if (c == (quote == '$' ? '\'' : quote))
+    std::size_t size = 0;
+    for (; size < command.size() && (quote != 0 || command[size] != ' '); ++size) {
+        const char c = command[size];
+        const char closing_quote = quote == '$' ? '\'' : quote;
+        if (c == '\\' && quote != '\'') {
+            ++size;  // skips the escaped character
+        } else if (quote == 0 && (c == '\'' || c == '"')) {
+            const bool follows_dollar = size > 0 && command[size - 1] == '$';
+            quote = c == '\'' && follows_dollar ? '$' : c;
+        } else if (c == closing_quote) {
             quote = 0;
+        }
     }
-    return std::min(at, command.size());
+    return std::min(size, command.size());
 }
 
 // Splits a command where its line may end. An option stays with its value if both fit in `room`.
@@ -49,23 +52,31 @@ std::vector<std::string> parts_of_command(std::string_view command, std::size_t 
     return parts;
 }
 
+// Wraps a command with backslashes, so that it can still be pasted into a shell. The line begins
+// with `indent` spaces. A long word stays whole, and is indented less if it then fits. A comment
+// gets its own line without a backslash.
 std::string wrapped_command(std::string_view line, std::size_t width, std::size_t indent) {
-    if (count_characters(line) <= width || width < indent + 4) return std::string(line);
+    constexpr std::size_t extra_indent = 2;  // of each further line
+    constexpr std::size_t continuation = 2;  // the space and the backslash that end a line
+    const std::size_t margins = indent + extra_indent + continuation;
+    if (count_characters(line) <= width || width < margins) return std::string(line);
     std::string result(indent, ' ');
-    std::size_t used = 0;
-    for (const std::string& part : parts_of_command(line.substr(indent), width - indent - 4)) {
+    std::size_t column = 0;
+    for (const std::string& part : parts_of_command(line.substr(indent), width - margins)) {
         const std::size_t size = count_characters(part);
-        if (used == 0) {
-            used = indent;
-        } else if (used + 1 + size + 2 <= width) {
+        const std::size_t needed = size + continuation;
+        if (column == 0) {
+            column = indent;
+        } else if (column + 1 + needed <= width) {
             result += ' ';
-            ++used;
+            ++column;
         } else {
-            used = std::min(indent + 2, size + 2 <= width ? width - size - 2 : width);
-            result += (part.starts_with('#') ? "\n" : " \\\n") + std::string(used, ' ');
+            const std::size_t largest_indent = needed <= width ? width - needed : width;
+            column = std::min(indent + extra_indent, largest_indent);
+            result += (part.starts_with('#') ? "\n" : " \\\n") + std::string(column, ' ');
         }
         result += part;
-        used += size;
+        column += size;
     }
     return result;
 }
@@ -83,8 +94,8 @@ std::string_view take_line(std::string_view& text) {
     return line;
 }
 
-Words split_at_each(std::string_view text, char separator) {
-    Words pieces;
+std::vector<std::string> split_at_each(std::string_view text, char separator) {
+    std::vector<std::string> pieces;
     while (!text.empty()) {
         pieces.emplace_back(text.substr(0, text.find(separator)));
         text.remove_prefix(std::min(pieces.back().size() + 1, text.size()));
@@ -96,7 +107,10 @@ std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }
 
-std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t more,
+// Wraps each line to `width`, and passes it through `decorate`, if that is set. A command gets
+// backslashes, so that it can be pasted. A line above carets stays whole, so that they still point
+// at the right place.
+std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t extra_indent,
                           std::string (*decorate)(std::string_view)) {
     if (width == 0 && decorate == nullptr) return std::string(text);
     std::string result;
@@ -104,10 +118,14 @@ std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t 
         const std::string_view line = take_line(rest);
         const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
         const bool is_command = indent > 0 && line.substr(indent).starts_with("whitewater ");
-        const bool stays = indent + more >= width || starts_with_carets(rest);
-        const std::string lines = stays        ? std::string(line)
-                                  : is_command ? wrapped_command(line, width, indent)
-                                               : wrapped(line, width, indent + more);
+        const bool stays_whole = indent + extra_indent >= width || starts_with_carets(rest);
+        std::string lines;
+        if (stays_whole)
+            lines = line;
+        else if (is_command)
+            lines = wrapped_command(line, width, indent);
+        else
+            lines = wrapped(line, width, indent + extra_indent);
         result += decorate == nullptr ? lines : decorate(lines);
         if (!rest.empty() || text.ends_with('\n')) result += '\n';
     }
@@ -127,17 +145,20 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width) {
     return result.append(scenario);
 }
 
-Words without_lines(Words all, const Words& others) {
-    for (const std::string& each : others)
-        if (const auto found = std::find(all.begin(), all.end(), each); found != all.end())
-            all.erase(found);
-    return all;
+std::vector<std::string> without_lines(std::vector<std::string> lines,
+                                       const std::vector<std::string>& others) {
+    for (const std::string& other : others)
+        if (const auto found = std::find(lines.begin(), lines.end(), other); found != lines.end())
+            lines.erase(found);
+    return lines;
 }
 
 std::size_t terminal_width(int descriptor) {
+    constexpr std::size_t usual_width = 80;
     winsize size{};
     if (isatty(descriptor) == 0) return 0;
-    return ioctl(descriptor, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
+    const bool is_known = ioctl(descriptor, TIOCGWINSZ, &size) == 0 && size.ws_col > 0;
+    return is_known ? size.ws_col : usual_width;
 }
 
 }  // namespace whitewater::tools

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/whitewater/support/words.hpp"
 
@@ -14,7 +15,7 @@ namespace whitewater::tools {
 std::string_view take_line(std::string_view& text);
 
 // Splits the text at each separator. A separator at its end adds no empty piece.
-Words split_at_each(std::string_view text, char separator);
+std::vector<std::string> split_at_each(std::string_view text, char separator);
 
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
@@ -25,18 +26,19 @@ using scenarios::without_first_comment;
 using scenarios::wrapped;
 // NOLINTEND(misc-unused-using-decls)
 
-// Wraps each line of the text. The rest of a line is indented by `more` spaces more than its start.
-// An indented command of ours goes on after a backslash, so that people can paste it. A line with
-// carets under it stays whole. If `width` is 0, nothing is wrapped. If there is a `decorate`, each
-// line passes through it after it was wrapped.
-std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t more = 2,
+// Wraps each line of the text. The rest of a line is indented by `extra_indent` spaces more than
+// its start. An indented command of ours goes on after a backslash, so that people can paste it. A
+// line with carets under it stays whole. If `width` is 0, nothing is wrapped. If there is a
+// `decorate`, each line passes through it after it was wrapped.
+std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t extra_indent = 2,
                           std::string (*decorate)(std::string_view) = nullptr);
 
 // Returns a scenario whose first comment is wrapped again for this width, unless that is 0.
 std::string with_wrapped_comment(std::string_view scenario, std::size_t width);
 
-// Returns `all` without the lines of `others`. Each line there removes only one equal line.
-Words without_lines(Words all, const Words& others);
+// Returns `lines` without the lines of `others`. Each line there removes only one equal line.
+std::vector<std::string> without_lines(std::vector<std::string> lines,
+                                       const std::vector<std::string>& others);
 
 // Returns the width of the terminal behind the descriptor, or 0 if it is not a terminal. 1 is
 // standard output.

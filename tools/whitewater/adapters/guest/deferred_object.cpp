@@ -38,34 +38,37 @@ std::vector<const char**> text_fields_of(ww_raft& raft, std::vector<ww_option>& 
 }
 
 template <class Struct>
-void write_structs(const Struct* first, std::size_t count, Writer& to) {
-    to.blob({reinterpret_cast<const std::uint8_t*>(first), count * sizeof(Struct)});
+void write_structs(const Struct* first, std::size_t count, Writer& writer) {
+    writer.blob({reinterpret_cast<const std::uint8_t*>(first), count * sizeof(Struct)});
 }
 
 template <class Struct>
-std::vector<Struct> read_structs(Reader& from) {
-    const ByteView bytes = from.blob();
+std::vector<Struct> read_structs(Reader& reader) {
+    const ByteView bytes = reader.blob();
     std::vector<Struct> structs(bytes.size() / sizeof(Struct));
     std::copy(bytes.begin(), bytes.end(), reinterpret_cast<std::uint8_t*>(structs.data()));
     return structs;
 }
 
-void load_and_describe(const std::string& file, Writer to) {
+// Runs in the child: loads the object, and writes what its adapter declares, or why it can't be
+// loaded. Pointers mean nothing in the parent, so the arrays and texts behind them follow, and then
+// the names of all loaded objects. DeferredObject's constructor reads them in this order.
+void load_and_describe(const std::string& file, Writer writer) {
     const Result<const ww_raft*> loaded = programs::load_shared_object(file);
-    to.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
-    if (!loaded) return to.blob(as_bytes(loaded.errors().front().message));
+    writer.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
+    if (!loaded) return writer.blob(as_bytes(loaded.errors().front().message));
 
     ww_raft raft = raft::guest::complete(*loaded.value());
     std::vector<ww_option> options(raft.options, raft.options + raft.option_count);
-    write_structs(&raft, 1, to);
-    write_structs(raft.options, raft.option_count, to);
-    write_structs(raft.quorums, raft.quorum_count, to);
-    for (const char** field : text_fields_of(raft, options)) to.blob(as_bytes(*field));
-    const auto write_name = [](dl_phdr_info* object, std::size_t, void* writer) {
-        static_cast<Writer*>(writer)->blob(as_bytes(object->dlpi_name));
+    write_structs(&raft, 1, writer);
+    write_structs(raft.options, raft.option_count, writer);
+    write_structs(raft.quorums, raft.quorum_count, writer);
+    for (const char** field : text_fields_of(raft, options)) writer.blob(as_bytes(*field));
+    const auto write_name = [](dl_phdr_info* object, std::size_t, void* context) {
+        static_cast<Writer*>(context)->blob(as_bytes(object->dlpi_name));
         return 0;
     };
-    ::dl_iterate_phdr(write_name, &to);
+    ::dl_iterate_phdr(write_name, &writer);
 }
 
 std::string path_of_descriptor(int descriptor) {
@@ -80,6 +83,9 @@ std::string path_of_descriptor(int descriptor) {
 
 }  // namespace
 
+// Learns what the adapter in `file` declares, without loading it here: a child process loads it,
+// and writes its answer to a file in memory. If the child dies first, that file is empty, which
+// reads as `crashed`.
 Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file) {
     const programs::CapturedOutput answer;
     flush_output();  // or the child would have the same text in its buffer
@@ -90,13 +96,14 @@ Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::stri
     }
     const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
     if (!description) return description.errors();
-    Reader from(description.value());
-    const auto outcome = static_cast<LoadOutcome>(from.u8());
+    Reader reader(description.value());
+    const auto outcome = static_cast<LoadOutcome>(reader.u8());
     if (outcome == LoadOutcome::crashed)
         return about("--raft", fmt::format("{} ends the process that loads it", file));
-    if (outcome == LoadOutcome::refused) return about("--raft", std::string(as_text(from.blob())));
+    if (outcome == LoadOutcome::refused)
+        return about("--raft", std::string(as_text(reader.blob())));
     return std::shared_ptr<DeferredObject>(
-        new DeferredObject(std::filesystem::absolute(file), from));
+        new DeferredObject(std::filesystem::absolute(file), reader));
 }
 
 DeferredObject::DeferredObject(std::string file, Reader& description)
@@ -120,11 +127,12 @@ void DeferredObject::hold_file() {
     if (held_file_ < 0) held_file_ = ::open(file_.c_str(), O_RDONLY | O_CLOEXEC);
 }
 
-// The real path is better as long as it works, because the object may find libraries beside it.
+// Loads the object by its real path, because it may find libraries beside it. Only if a build has
+// replaced that file, it uses the one that hold_file() has kept open.
 const ww_raft& DeferredObject::load() const {
     const std::string held = path_of_descriptor(held_file_);
-    std::error_code none;
-    const bool is_replaced = held_file_ >= 0 && !std::filesystem::equivalent(file_, held, none);
+    std::error_code ignored;
+    const bool is_replaced = held_file_ >= 0 && !std::filesystem::equivalent(file_, held, ignored);
     const Result<const ww_raft*> loaded = programs::load_shared_object(is_replaced ? held : file_);
     CHECK(bool(loaded), "the adapter has changed while the test was running");
     return *loaded.value();

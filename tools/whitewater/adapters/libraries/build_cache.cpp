@@ -34,8 +34,8 @@ std::uintmax_t limit_of_cache() {
     return std::uintmax_t{mebibytes} << 20U;
 }
 
-// Returns false for a lock, and for a builder's own folder such as `cargo`. Nothing tells us when
-// that is in use.
+// Returns true for a finished build. Returns false for a lock, and for a builder's own folder such
+// as `cargo`, because nothing tells us when that is in use.
 bool is_entry(const fs::path& path) {
     std::error_code is_gone;
     for (const char* content : {"adapter", "adapter.so", "files"})
@@ -71,8 +71,8 @@ void remove_unless_in_use(const fs::path& entry) {
 }  // namespace
 
 BuildCache::~BuildCache() {
-    std::error_code next_time;
-    if (!build_folder_.empty()) fs::remove_all(build_folder_, next_time);
+    std::error_code ignored;
+    if (!build_folder_.empty()) fs::remove_all(build_folder_, ignored);
     if (lock_ >= 0) ::close(lock_);
 }
 
@@ -80,8 +80,8 @@ fs::path BuildCache::folder() {
     const char* const cache = std::getenv("XDG_CACHE_HOME");
     if (cache != nullptr && *cache == '/') return fs::path(cache) / "whitewater/rafts";
     const char* const home = std::getenv("HOME");
-    std::error_code none;
-    return fs::absolute(fs::path(home == nullptr ? "" : home) / ".cache/whitewater/rafts", none);
+    std::error_code ignored;
+    return fs::absolute(fs::path(home == nullptr ? "" : home) / ".cache/whitewater/rafts", ignored);
 }
 
 std::optional<fs::path> BuildCache::find(const std::string& name) const {
@@ -125,8 +125,9 @@ fs::path BuildCache::end_entry(const std::string& name) const {
     return folder_ / name;
 }
 
-// Each edit of a checkout adds an entry, so old ones must go. Two weeks are safe, because no
-// campaign takes more than 12 days.
+// Removes the entries that weren't used for two weeks, and the least recently used ones beyond the
+// limit of size, unless a process is using them. Each edit of a checkout adds an entry, so old ones
+// must go. Two weeks are safe, because no campaign takes more than 12 days.
 void BuildCache::remove_unused() const {
     const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
     std::multimap<fs::file_time_type, fs::path, std::greater<>> latest_first;
@@ -143,7 +144,8 @@ void BuildCache::remove_unused() const {
     }
 }
 
-// Adds up the hashes of the files, so the order in which the file system lists them doesn't matter.
+// Returns a hash of the names and contents of all files below the folder. It adds up their hashes,
+// so the order in which the file system lists them doesn't matter.
 std::uint64_t hash_of_tree(const fs::path& folder) {
     std::uint64_t sum = 0;
     std::error_code unreadable;  // ignored, because the build will report an unreadable file

@@ -43,14 +43,16 @@ class PostponedSignals {
     std::map<int, void (*)(int)> handlers_;
 };
 
-// The shell stays in our process group, so that SIGKILL for that group ends it, too.
+// Starts a shell that prints to `output`. It stays in our process group, so that SIGKILL for that
+// group ends it, too.
 pid_t start_shell(const std::string& script, int output) {
     const pid_t shell = ::fork();
     if (shell != 0) return shell;
     ::dup2(output, STDOUT_FILENO);
     ::dup2(output, STDERR_FILENO);
     ::execl("/bin/sh", "sh", "-c", script.c_str(), nullptr);
-    ::_exit(127);
+    constexpr int command_not_found = 127;  // a shell's exit code for that
+    ::_exit(command_not_found);
 }
 
 void terminate_with_descendants(pid_t shell) {
@@ -95,9 +97,11 @@ std::string BuildOutcome::places_text() const {
     return places.empty() ? "" : fmt::format("; the compiler names {}", fmt::join(places, ", "));
 }
 
-Words places_of_errors(std::string_view output) {
+// Returns the place of the first error in each file, such as "raft.c:12", from a compiler's output.
+// The message about a failed build names them, because the reader may not have the whole log.
+std::vector<std::string> places_of_errors(std::string_view output) {
     constexpr std::size_t most_files = 12;
-    Words places;
+    std::vector<std::string> places;
     std::set<std::string> files;
     std::string_view previous;
     for (const std::string_view line : lines_of(output)) {
@@ -115,7 +119,9 @@ Words places_of_errors(std::string_view output) {
     return places;
 }
 
-// This waits for the shell, and not for the end of its output. A build may leave a daemon behind.
+// Runs a build in a shell, and passes its output on to standard error. If it fails, the result
+// names the places of its errors. A signal that asks us to end first ends the build. This waits for
+// the shell, and not for the end of its output, because a build may leave a daemon behind.
 BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command) {
     std::array<int, 2> pipe{};
     if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};

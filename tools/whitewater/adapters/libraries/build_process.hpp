@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "tools/whitewater/support/words.hpp"
 
@@ -11,7 +12,7 @@ namespace whitewater::tools {
 
 struct BuildOutcome {
     bool has_succeeded = false;
-    Words places{};  // the first error in each file, such as "raft.c:12"
+    std::vector<std::string> places{};  // the first error in each file, such as "raft.c:12"
 
     explicit operator bool() const { return has_succeeded; }
     // Returns the end of a sentence, such as "; the compiler names raft.c:12", or an empty string.
@@ -23,6 +24,6 @@ struct BuildOutcome {
 BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command);
 
 // Returns BuildOutcome::places for the output of a compiler for C, C++, Go, Rust, or Java.
-Words places_of_errors(std::string_view output);
+std::vector<std::string> places_of_errors(std::string_view output);
 
 }  // namespace whitewater::tools

@@ -34,14 +34,14 @@ std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
         return about("--raft-version", fmt::format("'{}' is no version, such as v1.6.0", version));
     if (request.checkout.empty()) return std::nullopt;
     if (!version.empty()) return about("--raft-version", "cannot be combined with --raft-source");
-    std::error_code none;
-    if (fs::is_directory(request.checkout, none)) return std::nullopt;
+    std::error_code ignored;
+    if (fs::is_directory(request.checkout, ignored)) return std::nullopt;
     return about("--raft-source", fmt::format("there is no folder {}", request.checkout));
 }
 
 fs::path adapter_in(const fs::path& build) {
-    std::error_code none;
-    return build / (fs::exists(build / "adapter.so", none) ? "adapter.so" : "adapter");
+    std::error_code ignored;
+    return build / (fs::exists(build / "adapter.so", ignored) ? "adapter.so" : "adapter");
 }
 
 // Returns a hash of all that a build reads, apart from its toolchain. Returns nullopt if only the
@@ -56,9 +56,10 @@ std::optional<std::uint64_t> hash_of_sources(const LibraryManifest& manifest,
     return hash_text(without_v(request.version), files);
 }
 
-std::string builder_command(const LibraryManifest& manifest, const Words& arguments) {
-    std::error_code none;
-    const fs::path program = fs::read_symlink("/proc/self/exe", none);
+std::string builder_command(const LibraryManifest& manifest,
+                            const std::vector<std::string>& arguments) {
+    std::error_code ignored;
+    const fs::path program = fs::read_symlink("/proc/self/exe", ignored);
     const std::string variables = limit_of_builds() + build_environment();
     std::string command = fmt::format("{} WHITEWATER={} {}", variables, shell_word(program),
                                       shell_word(manifest.builder));
@@ -66,10 +67,11 @@ std::string builder_command(const LibraryManifest& manifest, const Words& argume
     return command;
 }
 
-// Builds the adapter in the folder, and returns the hash of its file.
+// Lets the library's builder build the adapter in the folder `out`, for the requested version or
+// checkout. Returns the hash of the built file.
 Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manifest,
                                const BuildRequest& request) {
-    Words arguments{"library", out};
+    std::vector<std::string> arguments{"library", out};
     std::string origin = manifest.version;
     if (!request.version.empty()) {
         arguments.insert(arguments.end(), {"--version", request.version});
@@ -110,12 +112,16 @@ BuildOutcome run_build(const std::string& script, const fs::path& folder) {
     return run_build_command(folder, fmt::format("(export {}; set -e\n{}\n)", variables, script));
 }
 
-std::optional<std::string> run_builder(const LibraryManifest& manifest, const Words& arguments,
+std::optional<std::string> run_builder(const LibraryManifest& manifest,
+                                       const std::vector<std::string>& arguments,
                                        const std::string& variables) {
     return command_output_in(manifest.folder,
                              variables + " " + builder_command(manifest, arguments));
 }
 
+// Returns the adapter from the cache, and builds it first if it is missing. An entry is named after
+// the toolchain and the sources. If we can't know all sources, as for a user's checkout, the
+// builder always runs, and the entry is named after the built file.
 Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request) {
     if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
     if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "tools/whitewater/adapters/libraries/build_process.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
@@ -39,7 +40,8 @@ BuildOutcome run_build(const std::string& script, const std::filesystem::path& f
 
 // Runs the builder in the adapter's folder. Returns its standard output, or nullopt if it fails.
 // `variables` has assignments for a shell.
-std::optional<std::string> run_builder(const LibraryManifest& manifest, const Words& arguments,
+std::optional<std::string> run_builder(const LibraryManifest& manifest,
+                                       const std::vector<std::string>& arguments,
                                        const std::string& variables);
 
 }  // namespace whitewater::tools

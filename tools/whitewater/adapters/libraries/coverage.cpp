@@ -25,7 +25,7 @@ std::optional<CoveredFunction> function_in(const std::string& row) {
     return function;
 }
 
-bool matches_any(const Words& patterns, const std::string& file) {
+bool matches_any(const std::vector<std::string>& patterns, const std::string& file) {
     return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
         return ::fnmatch(pattern.c_str(), file.c_str(), 0) == 0;
     });
@@ -60,11 +60,15 @@ Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
     return table ? functions_in(table.value()) : table.errors();
 }
 
-Result<std::string> coverage_summary(std::string_view table, const Words& replaced) {
+// Returns lines that list the functions which never ran, and the share of the statements that did.
+// `table` is a builder's output, with a line for each function. Files that match `replaced` don't
+// count, because the adapter runs its own code in their place.
+Result<std::string> coverage_summary(std::string_view table,
+                                     const std::vector<std::string>& replaced) {
     std::uint64_t statements = 0;
     std::uint64_t executed = 0;
     std::uint64_t left_out = 0;
-    std::map<std::string, Words> never_ran;  // the functions that never ran, by file
+    std::map<std::string, std::vector<std::string>> never_ran;  // names of functions, by file
     const Result<std::vector<CoveredFunction>> functions = functions_in(table);
     if (!functions) return functions.errors();
     for (const CoveredFunction& function : functions.value()) {

@@ -26,7 +26,8 @@ Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
 // Returns the share of the statements that ran, and the functions that never did. `table` has a
 // line for each function, with tabs between its file, line, name, statements, and those that ran.
 // Files that match a pattern in `replaced` don't count.
-Result<std::string> coverage_summary(std::string_view table, const Words& replaced);
+Result<std::string> coverage_summary(std::string_view table,
+                                     const std::vector<std::string>& replaced);
 
 // Adds up the coverage counters that programs have saved in the folder, and writes a table with a
 // line for each function to the file. Returns coverage_summary() of that table.

@@ -24,20 +24,23 @@ constexpr const char* manifest_name = "library.json";
 constexpr std::uint64_t manifest_format = 1;
 constexpr std::uint64_t largest_manifest = 1 << 16;
 
+// Returns the adapter's folder for a value of --raft: a shipped one for "@NAME", and otherwise that
+// path, which must have a library.json.
 Result<fs::path> folder_of_adapter(const std::string& raft) {
-    std::error_code none;
+    std::error_code ignored;
     if (!raft.starts_with('@')) {
-        if (fs::exists(fs::path(raft) / manifest_name, none)) return fs::canonical(raft, none);
+        if (fs::exists(fs::path(raft) / manifest_name, ignored))
+            return fs::canonical(raft, ignored);
         return about("--raft",
                      fmt::format("the folder {} has no {}, so it is no adapter; for a "
                                  "checkout of a library, write --raft @NAME --raft-source DIR",
                                  raft, manifest_name));
     }
-    const Result<Words> shipped = shipped_libraries();
+    const Result<std::vector<std::string>> shipped = shipped_libraries();
     if (!shipped) return shipped.errors();
-    const Words& names = shipped.value();
+    const std::vector<std::string>& names = shipped.value();
     if (std::find(names.begin(), names.end(), raft) != names.end())
-        return fs::canonical(installed_folder("guests") / raft.substr(1), none);
+        return fs::canonical(installed_folder("guests") / raft.substr(1), ignored);
     return about("--raft",
                  fmt::format("{} is none of {}{}", raft, fmt::join(names, ", "),
                              scenarios::did_you_mean(raft, {names.begin(), names.end()})));
@@ -89,7 +92,8 @@ std::array<std::uint64_t, 3> numbers_of_version(const std::string& version) {
 
 std::string tried_versions(const LibraryManifest& manifest) {
     if (manifest.tried.empty()) return manifest.version;
-    const std::string &oldest = manifest.tried.front(), &newest = manifest.tried.back();
+    const std::string& oldest = manifest.tried.front();
+    const std::string& newest = manifest.tried.back();
     return oldest == newest ? oldest : oldest + " to " + newest;
 }
 
@@ -100,10 +104,13 @@ bool is_untried(const LibraryManifest& manifest, const std::string& version) {
 }
 
 bool names_library(const std::string& raft) {
-    std::error_code none;
-    return raft.starts_with('@') ? !fs::is_regular_file(raft, none) : fs::is_directory(raft, none);
+    std::error_code ignored;
+    return raft.starts_with('@') ? !fs::is_regular_file(raft, ignored)
+                                 : fs::is_directory(raft, ignored);
 }
 
+// Reads the library.json of the adapter that a value of --raft names. An error says which field is
+// missing or wrong.
 Result<LibraryManifest> manifest_of(const std::string& raft) {
     const Result<fs::path> folder = folder_of_adapter(raft);
     if (!folder) return folder.errors();
@@ -119,7 +126,7 @@ Result<LibraryManifest> manifest_of(const std::string& raft) {
         if (json.contains("tried")) field("tried").get_to(manifest.tried);
     };
     if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
-    const Words& ends = manifest.tried;
+    const std::vector<std::string>& ends = manifest.tried;
     if (!ends.empty() &&
         (ends.size() != 2 || numbers_of_version(ends[0]) > numbers_of_version(ends[1])))
         return about(manifest.folder / manifest_name,
@@ -127,8 +134,8 @@ Result<LibraryManifest> manifest_of(const std::string& raft) {
     return manifest;
 }
 
-Result<Words> field_of_manifest(const std::string& name) {
-    Words texts;
+Result<std::vector<std::string>> field_of_manifest(const std::string& name) {
+    std::vector<std::string> texts;
     const auto read = [&](const scenarios::Json& json, const auto& field) {
         if (!json.contains(name)) return;
         (field(name).is_array() ? field(name) : scenarios::Json::array({field(name)}))
@@ -138,13 +145,13 @@ Result<Words> field_of_manifest(const std::string& name) {
     return texts;
 }
 
-Result<Words> shipped_libraries() {
-    const Result<Words> folders = entries_of(installed_folder("guests"));
+Result<std::vector<std::string>> shipped_libraries() {
+    const Result<std::vector<std::string>> folders = entries_of(installed_folder("guests"));
     if (!folders) return folders.errors();
-    Words names;
-    std::error_code none;
+    std::vector<std::string> names;
+    std::error_code ignored;
     for (const fs::path folder : folders.value())
-        if (fs::exists(folder / manifest_name, none))
+        if (fs::exists(folder / manifest_name, ignored))
             names.push_back("@" + folder.filename().string());
     return names;
 }

@@ -20,10 +20,11 @@ struct LibraryManifest {
     std::string library{};          // its package, such as "go.etcd.io/raft/v3"
     std::string version{};          // built unless --raft-version names another
     std::string version_command{};  // a command that prints what else a build depends on
-    Words replaced{};               // patterns of the library's files that the adapter replaces
-    Words checkout{};               // files by which `init` recognizes a checkout or a fork
+    // Patterns of the library's files that the adapter replaces.
+    std::vector<std::string> replaced{};
+    std::vector<std::string> checkout{};  // files by which `init` recognizes a checkout or a fork
     std::string preparation{};  // a shell command that makes a fresh checkout ready for the builder
-    Words tried{};              // the oldest and the newest version that are known to work
+    std::vector<std::string> tried{};  // the oldest and the newest version that are known to work
 
     bool is_shipped() const { return name.starts_with('@'); }
 };
@@ -42,9 +43,9 @@ Result<LibraryManifest> manifest_of(const std::string& raft);
 
 // Returns the field `name` of ./library.json: one string, or each string of a list. The result is
 // empty if the field is missing.
-Result<Words> field_of_manifest(const std::string& name);
+Result<std::vector<std::string>> field_of_manifest(const std::string& name);
 
 // Returns the sorted names of the adapters that are installed with the program, such as "@etcd".
-Result<Words> shipped_libraries();
+Result<std::vector<std::string>> shipped_libraries();
 
 }  // namespace whitewater::tools

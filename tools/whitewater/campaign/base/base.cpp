@@ -35,11 +35,11 @@ bool looks_like_version(std::string_view name) {
 // happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.
 std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
     if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
-    std::error_code none;
+    std::error_code ignored;
     for (const std::string& file : change.deferred_object()->libraries())
         for (const std::string& other : base.deferred_object()->libraries())
-            if (fs::equivalent(file, other, none) &&
-                !fs::proximate(file, folder, none).string().starts_with("../"))
+            if (fs::equivalent(file, other, ignored) &&
+                !fs::proximate(file, folder, ignored).string().starts_with("../"))
                 return file;
     return {};
 }
@@ -47,7 +47,7 @@ std::string shared_library_in(const fs::path& folder, const Guest& change, const
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
 std::string shipped_original_of(const std::string& adapter) {
     const Result<LibraryManifest> copy = manifest_of(adapter);
-    const Result<Words> names = shipped_libraries();
+    const Result<std::vector<std::string>> names = shipped_libraries();
     if (!copy || !names || copy.value().is_shipped()) return {};
     for (const std::string& name : names.value())
         if (const auto shipped = manifest_of(name);
@@ -65,16 +65,19 @@ class BaseOpener {
     BaseOpener(const std::string& name, const Project& project, Guest::Terms terms)
         : name_(name), project_(project), terms_(terms) {}
 
+    // Opens the base. Its name may be a git revision, a folder, a shared object, or a released
+    // version of the library, in this order of preference.
     Result<Base> open() const {
-        std::error_code none;
+        std::error_code ignored;
         if (const auto commit = commit_named(name_, folder_)) return open_revision(*commit);
-        if (fs::equivalent(name_, folder_, none) || fs::equivalent(name_, change_.file, none))
+        if (fs::equivalent(name_, folder_, ignored) || fs::equivalent(name_, change_.file, ignored))
             return about("--base", fmt::format("{} is the change itself", name_));
-        if (fs::is_directory(name_, none)) {
+        if (fs::is_directory(name_, ignored)) {
             const BaseFiles files = files_of_folder();
             return with_sources(base_from(open_in(files), name_), files);
         }
-        if (fs::is_regular_file(name_, none)) return base_from(Guest::open(name_, terms_), name_);
+        if (fs::is_regular_file(name_, ignored))
+            return base_from(Guest::open(name_, terms_), name_);
         if (is_library_ && looks_like_version(name_))
             return base_from(Guest::build(change_.file, {.version = name_}, terms_), name_);
         return about("--base", why_unknown());
@@ -84,6 +87,7 @@ class BaseOpener {
     const fs::path& folder() const { return folder_; }
 
   private:
+    // Opens the base at a commit. If that can't be built, an earlier release may take its place.
     Result<Base> open_revision(const std::string& commit) const {
         warn_of_later_commits(commit);
         const Result<BaseFiles> files = files_of_commit(commit, folder_);
@@ -102,7 +106,7 @@ class BaseOpener {
     std::optional<Base> open_release_before(const std::string& commit) const {
         constexpr std::size_t most_tries = 5;
         if (project_.base_fallback.text != "release") return std::nullopt;
-        Words tags = releases_before(commit, folder_);
+        std::vector<std::string> tags = releases_before(commit, folder_);
         if (tags.empty())
             print_err("there is no release to fall back to; 'git fetch --tags' may bring one\n");
         tags.resize(std::min(tags.size(), most_tries));
@@ -118,6 +122,7 @@ class BaseOpener {
         return std::nullopt;
     }
 
+    // Adds the folders with the sources of both versions to `base`, so that they can be compared.
     Result<Base> with_sources(Result<Base> base, const BaseFiles& files) const {
         const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
         const bool is_whole_repository = !files.commit.empty() || !files.below.empty();
@@ -127,6 +132,8 @@ class BaseOpener {
         return base;
     }
 
+    // Returns the base for an opened Raft. If opening has failed, rewords the error so that it
+    // blames the base, unless it already does, or names a line of a file.
     Result<Base> base_from(const OpenedRaft& raft, const std::string& title) const {
         if (raft) return Base{raft.value(), name_, title};
         const Diagnostic& error = raft.errors().front();
@@ -147,6 +154,7 @@ class BaseOpener {
         return {top, fs::is_directory(top / below) ? below : fs::path()};
     }
 
+    // Returns the message for a name that is no base, with the most likely remedy.
     std::string why_unknown() const {
         const std::optional<std::string> shallow =
             git_output(folder_, "rev-parse --is-shallow-repository");
@@ -169,6 +177,10 @@ class BaseOpener {
             name_);
     }
 
+    // Builds and opens the Raft in the files of the older version. A library's checkout only needs
+    // an adapter. Any other project is copied to the cache and built there, by its own
+    // whitewater.toml if it has one, so that the build can't touch the user's files. Fails if the
+    // base would run code of the changed version, because the comparison would then mean nothing.
     OpenedRaft open_in(const BaseFiles& files) const {
         const fs::path own_file = files.folder() / scenarios::project_file;
         const bool has_project = fs::exists(own_file);
@@ -176,9 +188,9 @@ class BaseOpener {
             is_library_ && change_.checkout.empty() && files.commit.empty() && !has_project;
         if (is_checkout_ || is_release_or_checkout) return open_checkout(files);
 
-        Result<Project> base = has_project ? scenarios::read_project(own_file) : project_;
-        if (!base) return base.errors();
-        if (names_absolute_path_in(folder_, base.value()))
+        Result<Project> base_project = has_project ? scenarios::read_project(own_file) : project_;
+        if (!base_project) return base_project.errors();
+        if (names_absolute_path_in(folder_, base_project.value()))
             return about(fs::weakly_canonical(folder_),
                          "the base names this folder of the change; use relative paths");
         // If the version to compare with has no whitewater.toml, it is older than the adapter. It
@@ -189,18 +201,18 @@ class BaseOpener {
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
-        const ProjectCopy copy(plan, files.below, base.value().build.text,
+        const ProjectCopy copy(plan, files.below, base_project.value().build.text,
                                ProjectCopy::Purpose::base);
-        if (base.value().build && !copy.is_whole())
+        if (base_project.value().build && !copy.is_whole())
             if (const auto mistake = build(copy)) return *mistake;
-        base.value().file = copy.folder() / scenarios::project_file;
-        const RaftSource raft = raft_of(base.value());
+        base_project.value().file = copy.folder() / scenarios::project_file;
+        const RaftSource raft = raft_of(base_project.value());
         if (raft.is_empty()) return about(own_file, "it names no Raft");
         if (const auto mistake = shares_code_with(raft)) return *mistake;
         const bool is_built_library =
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
         OpenedRaft guest =
-            is_built_library ? open_library(raft) : open_raft_of(base.value(), terms_);
+            is_built_library ? open_library(raft) : open_raft_of(base_project.value(), terms_);
         if (guest) copy.mark_whole();
         return guest;
     }
@@ -218,6 +230,8 @@ class BaseOpener {
         return std::nullopt;
     }
 
+    // Builds an older checkout of the library. If the project's adapter lies inside the checkout,
+    // and the older one has it, too, that copy is used, because it fits the older code.
     OpenedRaft open_checkout(const BaseFiles& files) const {
         const fs::path adapter = fs::proximate(change_.file, folder_);
         const bool has_adapter = !adapter.string().starts_with("..") &&
@@ -244,13 +258,15 @@ class BaseOpener {
         return guest;
     }
 
+    // Returns an error if the base's shared object is the very file of the change, or if nothing
+    // would build it.
     std::optional<Diagnostic> shares_code_with(const RaftSource& raft) const {
-        std::error_code none;
+        std::error_code ignored;
         if (is_library_ || change_.file.empty()) return std::nullopt;
-        if (fs::equivalent(raft.file, change_.file, none))
+        if (fs::equivalent(raft.file, change_.file, ignored))
             return about(change_.file,
                          "the base would load this file, too; give it a relative path");
-        if (!project_.build && !fs::exists(raft.file, none))
+        if (!project_.build && !fs::exists(raft.file, ignored))
             return about(change_.file,
                          "nothing builds this for the base; whitewater.toml needs a 'build'");
         return std::nullopt;
@@ -295,6 +311,8 @@ Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Guest::Terms
     return Guest::build(raft.file, {raft.version, raft.checkout}, terms);
 }
 
+// Opens the base, and checks that it doesn't load a shared library of the changed version.
+// Otherwise both would run the same code, and each new bug would look old.
 Result<Base> open_base(const std::string& name, const Project& project,
                        const SimulationOptions& options) {
     if (raft_of(project).is_empty())
@@ -305,13 +323,14 @@ Result<Base> open_base(const std::string& name, const Project& project,
         Result<Base> base = opener.open();
         if (!base) return base;
         const Guest& change = *options.guest;
-        const std::string shared = shared_library_in(opener.folder(), change, *base.value().guest);
-        if (!shared.empty())
+        const std::string shared_library =
+            shared_library_in(opener.folder(), change, *base.value().guest);
+        if (!shared_library.empty())
             return about(
                 "--base",
                 fmt::format(
                     "the base would run {}, too; find it through $ORIGIN, or link it statically",
-                    shared));
+                    shared_library));
         if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
         return base;
     } catch (const std::system_error& error) {

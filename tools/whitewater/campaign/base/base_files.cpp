@@ -28,8 +28,9 @@ struct GitTree {
     std::string git_options() const { return "--work-tree=. --git-dir=" + shell_word(git_folder); }
 };
 
-// Returns an empty path if this clone lacks the submodule. A change may have moved or removed it,
-// but git still has it under its name.
+// Returns the git folder of the submodule at `path` in the commit `parent`, or an empty path if
+// this clone lacks it. A change may have moved or removed the submodule, but git still has it under
+// its name. So this looks that name up in the commit's .gitmodules, before it tries the checkout.
 fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
                                  const std::string& path) {
     constexpr std::string_view opening = "submodule.";
@@ -47,6 +48,7 @@ fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
     return git_output(checkout, "rev-parse --absolute-git-dir").value_or("");
 }
 
+// Returns `root` and the commits of all its submodules, at any depth, with parents first.
 std::vector<GitTree> with_submodules(const fs::path& top, const GitTree& root) {
     std::vector trees{root};
     for (std::size_t i = 0; i < trees.size(); ++i) {
@@ -56,12 +58,13 @@ std::vector<GitTree> with_submodules(const fs::path& top, const GitTree& root) {
         for (const std::string& entry : git_list(top, arguments)) {
             if (!entry.starts_with("160000")) continue;
             const std::size_t tab = entry.find('\t');
-            const std::size_t hash = entry.rfind(' ', tab) + 1;
+            const std::size_t hash_start = entry.rfind(' ', tab) + 1;
             const std::string path = entry.substr(tab + 1);
             const fs::path folder = git_folder_of_submodule(top, parent, path);
             // The working tree builds without this submodule, so the commit probably does, too.
             if (folder.empty()) continue;
-            trees.push_back({folder, entry.substr(hash, tab - hash), parent.place / path});
+            trees.push_back(
+                {folder, entry.substr(hash_start, tab - hash_start), parent.place / path});
         }
     }
     return trees;
@@ -119,6 +122,8 @@ std::optional<std::string> commit_named(const std::string& revision, const fs::p
     return git_output(folder, fmt::format("merge-base {} {}", *left, *right));
 }
 
+// Exports the commit and its submodules to the cache, unless they are there already. Another
+// process may be exporting the same commit, so this looks again once it has the lock.
 Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& folder) {
     const fs::path top = git_output(folder, "rev-parse --show-toplevel").value_or("");
     const fs::path git_folder = git_output(folder, "rev-parse --absolute-git-dir").value_or("");
@@ -142,14 +147,16 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
     return BaseFiles{*cache.find(name) / "files", folder_before_move(top, commit, below), commit};
 }
 
-Words releases_before(const std::string& commit, const fs::path& folder) {
+// Asks git for the ancestors of the commit, and returns one tag for each that has a tag like a
+// version number, with the newest first.
+std::vector<std::string> releases_before(const std::string& commit, const fs::path& folder) {
     const std::string arguments =
         "log --skip=1 --date-order --no-show-signature --decorate=short --format=%D "
         "--decorate-refs='refs/tags/v[0-9]*' --decorate-refs='refs/tags/[0-9]*.*' " +
         commit;
     // Each commit has a line, such as "tag: v2.0.0, tag: v2.0.0-rc.2".
     constexpr std::string_view opening = "tag: ";
-    Words tags;
+    std::vector<std::string> tags;
     for (const std::string& line :
          split_at_each(git_output(folder, arguments).value_or(""), '\n')) {
         const std::size_t start = line.find(opening);

@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/base/result.hpp"
 #include "tools/whitewater/support/words.hpp"
@@ -33,6 +34,7 @@ std::optional<std::string> commit_named(const std::string& revision,
 Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder);
 
 // Returns the tags of the releases before the commit, such as "v3.6.0", with the newest first.
-Words releases_before(const std::string& commit, const std::filesystem::path& folder);
+std::vector<std::string> releases_before(const std::string& commit,
+                                         const std::filesystem::path& folder);
 
 }  // namespace whitewater::tools

@@ -19,8 +19,8 @@
 
 namespace whitewater::tools {
 
-inline auto fields_of(FirstDifference& of) {
-    return std::tie(of.event, of.lines, of.sentence);
+inline auto fields_of(FirstDifference& difference) {
+    return std::tie(difference.event, difference.lines, difference.sentence);
 }
 
 namespace {
@@ -28,7 +28,7 @@ namespace {
 constexpr std::size_t longest_line = 160;
 
 // Returns the first few lines, indented, with `label` in front of the first one.
-std::string with_label(std::string_view label, const Words& lines) {
+std::string with_label(std::string_view label, const std::vector<std::string>& lines) {
     constexpr std::size_t most_lines = 4;
     std::string text;
     for (std::size_t i = 0; i < std::min(lines.size(), most_lines + 1); ++i) {
@@ -40,18 +40,20 @@ std::string with_label(std::string_view label, const Words& lines) {
     return text;
 }
 
+// Puts a call that the versions answer differently into words: its input, the actions that both
+// take, and those of only one version. `event` is the last event of the trace before the call.
 FirstDifference describe_difference(ComparedCall call, const sim::Record& event) {
-    for (VersionAnswer* each : {&call.change, &call.base})
-        if (!each->status.empty()) each->actions.push_back(each->status);
-    Words only_change = without_lines(call.change.actions, call.base.actions);
-    Words only_base = without_lines(call.base.actions, call.change.actions);
-    const Words both = without_lines(call.change.actions, only_change);
-    for (Words* each : {&only_change, &only_base})
-        if (each->empty()) each->emplace_back("nothing else");
+    for (VersionAnswer* answer : {&call.change, &call.base})
+        if (!answer->status.empty()) answer->actions.push_back(answer->status);
+    std::vector<std::string> only_change = without_lines(call.change.actions, call.base.actions);
+    std::vector<std::string> only_base = without_lines(call.base.actions, call.change.actions);
+    const std::vector<std::string> both = without_lines(call.change.actions, only_change);
+    for (std::vector<std::string>* actions : {&only_change, &only_base})
+        if (actions->empty()) actions->emplace_back("nothing else");
     const std::string input =
         fmt::format("at {}, {} {}", scenarios::time_with_six_decimals(event.time),
                     name_of(call.server), call.is_tick ? "gets a tick" : call.input);
-    const auto in_one_line = [](const Words& actions) {
+    const auto in_one_line = [](const std::vector<std::string>& actions) {
         return scenarios::cut_to(fmt::format("{}", fmt::join(actions, "; ")), 2 * longest_line);
     };
     return {event.seq,
@@ -103,13 +105,15 @@ class SideBySideRun {
             outcome = outcome_alone(task, assignment);
         }
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
-        Reader from(outcome.answer);
-        auto difference = read_value<FirstDifference>(from);
-        return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(from),
-                             read_value<Time>(from)};
+        Reader reader(outcome.answer);
+        auto difference = read_value<FirstDifference>(reader);
+        return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(reader),
+                             read_value<Time>(reader)};
     }
 
   private:
+    // Runs in the worker: simulates the scenario with both versions side by side. Returns the first
+    // difference as find() reads it, or no bytes if there is none.
     Bytes answer(std::uint64_t lenient_from) const {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
@@ -127,11 +131,11 @@ class SideBySideRun {
         options_.guest->load();
         options_.base->load();
         SideBySideAdapter twins(options_.guest->raft(), options_.base->raft(), turn);
-        scenarios::RunOptions how = run_options(options_);
-        how.seed = scenario_.setup.seed;
-        how.trace = &trace;
-        how.consensus = twins.factory();
-        scenarios::run(scenario_, how);
+        scenarios::RunOptions with_twins = run_options(options_);
+        with_twins.seed = scenario_.setup.seed;
+        with_twins.trace = &trace;
+        with_twins.consensus = twins.factory();
+        scenarios::run(scenario_, with_twins);
         if (!twins.difference()) return {};
         return serialized(describe_difference(*twins.difference(), event),
                           twins.difference()->is_tick, event.time);
@@ -145,8 +149,9 @@ class SideBySideRun {
 
 }  // namespace
 
-// If the first difference is in a tick, the change may only have moved a timeout. So a second run
-// forgives such differences, and looks for a later one. If it finds none, the tick is the answer.
+// Returns the first call before the failure that the two versions answer differently. If that is a
+// tick, the change may only have moved a timeout. So a second run forgives such differences, and
+// looks for a later one. If it finds none, the tick is the answer.
 std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& scenario,
                                                    const scenarios::RunResult& failed,
                                                    const SimulationOptions& options) {

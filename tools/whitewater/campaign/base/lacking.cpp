@@ -38,6 +38,8 @@ void drop_unknown_options(const GuestRaft& raft, Scenario& scenario) {
     });
 }
 
+// Changes the scenario so that this Raft can run it. Learners and spares that the Raft can't have
+// become voters, because steps may name them. Each step that it can't take becomes an empty wait.
 void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
     scenarios::Setup& setup = scenario.setup;
     const std::set<scenarios::Feature> lacking = raft.unsupported_features(setup);

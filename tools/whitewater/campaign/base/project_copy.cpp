@@ -28,7 +28,7 @@ void add_all_files(const fs::path& folder, const fs::path& prefix, CopyPlan& pla
 // Removes the folders of earlier builds, even if git doesn't ignore them. CMake marks them with
 // CMakeCache.txt, and Cargo with CACHEDIR.TAG.
 void remove_build_folders(CopyPlan& plan) {
-    Words folders;
+    std::vector<std::string> folders;
     for (const auto& [name, file] : plan)
         if (name.has_parent_path() &&
             (name.filename() == "CMakeCache.txt" || name.filename() == "CACHEDIR.TAG"))
@@ -42,7 +42,8 @@ void remove_build_folders(CopyPlan& plan) {
 // absolute paths, which would lead the copy back to the original.
 CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
-    const Words listed = git_list(folder, "ls-files -z --cached --others --exclude-standard");
+    const std::vector<std::string> listed =
+        git_list(folder, "ls-files -z --cached --others --exclude-standard");
     if (listed.empty()) add_all_files(folder, "", plan);
     for (const std::string& name : listed) {
         const fs::file_status status = fs::symlink_status(folder / name);
@@ -88,16 +89,18 @@ std::string content_of(const fs::path& file) {
     return std::string(bytes ? as_text(bytes.value()) : "");  // copying reports the error
 }
 
-// It takes only paths that look like an adapter's, because any other file may be part of the
-// changed Raft. It skips binary files, which the build would mistake for up-to-date results.
+// Takes only paths that look like an adapter's, because any other file may be part of the changed
+// Raft. Skips binary files, which the build would mistake for up-to-date results.
 void add_missing_adapter(const fs::path& donor, const fs::path& prefix, CopyPlan& plan) {
     for (const auto& [name, file] : sources_in(donor)) {
-        const bool is_ours = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
-        if (!is_ours || plan.contains(prefix / name)) continue;
+        const bool is_adapter_file = has_any(name.string(), {"whitewater", "adapter", "Adapter"});
+        if (!is_adapter_file || plan.contains(prefix / name)) continue;
         if (content_of(file).find('\0') == std::string::npos) plan.emplace(prefix / name, file);
     }
 }
 
+// Locks the cache's entry for these files, and copies them there. An entry whose build has ended is
+// reused. One that a killed build has left is replaced, because its results can't be trusted.
 ProjectCopy::ProjectCopy(const CopyPlan& plan, fs::path below, std::string script, Purpose purpose)
     : below_(std::move(below)), script_(std::move(script)) {
     const std::string name = name_for(plan, purpose);

@@ -49,7 +49,7 @@ std::exception_ptr call_catching_crash(const std::function<void()>& call, Versio
         call();
         return nullptr;
     } catch (const raft::ConsensusFailure& failure) {
-        const auto is_crash = [](const std::string& each) { return each.starts_with("crash"); };
+        const auto is_crash = [](const std::string& action) { return action.starts_with("crash"); };
         if (std::none_of(answer.actions.begin(), answer.actions.end(), is_crash))
             answer.actions.push_back("crash: " + failure.sentence);
         return std::current_exception();
@@ -64,9 +64,11 @@ struct SideBySideAdapter::Server {
     CallWatcher* change_watcher = nullptr;  // the real harness owns it
     // The old version has this in place of a harness, so its actions have no effect.
     std::unique_ptr<CallWatcher> base_watcher{};
-    std::string folder{};                   // the old version's copy of the files, if any
-    std::uint64_t clock_us = 0;             // of the old version, which may be ahead
-    std::array<std::string, 2> statuses{};  // the latest of the changed and the old version
+    std::string folder{};        // the old version's copy of the files, if any
+    std::uint64_t clock_us = 0;  // of the old version, which may be ahead
+    // The latest status of each version.
+    std::string change_status{};
+    std::string base_status{};
 };
 
 SideBySideAdapter::SideBySideAdapter(const scenarios::GuestRaft& change,
@@ -94,6 +96,8 @@ void SideBySideAdapter::note_of_change(const CallPart& part) {
     add_to_answer(part, call_.change);
 }
 
+// Returns the functions of an adapter that passes each start, step, and crash to both versions. The
+// simulator sees only the changed version, so the status and all else come from that one.
 ww_raft SideBySideAdapter::functions() const {
     ww_raft both = change_.adapter.functions();
     both.struct_size = sizeof both;
@@ -107,18 +111,20 @@ ww_raft SideBySideAdapter::functions() const {
         const ww_raft& change = current_side_by_side->change_.adapter.functions();
         change.status(static_cast<Server*>(server)->change, status);
     };
-    both.crash = [](void* given) {
-        const std::unique_ptr<Server> server(static_cast<Server*>(given));
+    both.crash = [](void* opaque) {
+        const std::unique_ptr<Server> server(static_cast<Server*>(opaque));
         current_side_by_side->change_.adapter.functions().crash(server->change);
         if (server->base != nullptr)
             current_side_by_side->base_.adapter.functions().crash(server->base);
-        std::error_code none;
-        if (!server->folder.empty()) std::filesystem::remove_all(server->folder, none);
+        std::error_code ignored;
+        if (!server->folder.empty()) std::filesystem::remove_all(server->folder, ignored);
     };
     both.stacks = nullptr;
     return both;
 }
 
+// Starts a server of each version. The old one gets a copy of the server's folder, if there is one,
+// so that its writes don't reach the files of the changed one.
 void* SideBySideAdapter::start(ww_harness* harness, const ww_start& from) {
     auto server = std::make_unique<Server>();
     server->change_watcher = static_cast<raft::guest::Harness*>(harness)->watcher;
@@ -137,14 +143,15 @@ void* SideBySideAdapter::start(ww_harness* harness, const ww_start& from) {
 // Starts the old version's server. Options are passed by position, and that version may declare
 // other ones, so this maps them by name.
 void SideBySideAdapter::start_base(Server& server, ww_start from) {
-    Words chosen;
+    std::vector<std::string> settings;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();
     for (std::size_t i = 0; i < declared.size(); ++i)
         if (scenarios::option_mistake(&base_.adapter, declared[i].name, from.options[i]).empty())
-            chosen.push_back(declared[i].name + "=" + from.options[i]);
-    const Words values = scenarios::option_values(base_.adapter.options(), chosen);
+            settings.push_back(declared[i].name + "=" + from.options[i]);
+    const std::vector<std::string> values =
+        scenarios::option_values(base_.adapter.options(), settings);
     std::vector<const char*> options;
-    for (const std::string& each : values) options.push_back(each.c_str());
+    for (const std::string& option_value : values) options.push_back(option_value.c_str());
     from.options = options.data();
     from.option_count = static_cast<std::uint32_t>(options.size());
     if (!server.folder.empty()) from.folder = server.folder.c_str();
@@ -158,6 +165,9 @@ void SideBySideAdapter::step(Server& server, const ww_event& event) {
     call(server, step_change, [&] { step_base(server, event); });
 }
 
+// Gives the event to the old version. While timing is forgiven, a tick follows the changed version:
+// if that did nothing, the old one skips the tick. If it acted, the old one gets further ticks,
+// each at its next deadline, until it acts, too.
 void SideBySideAdapter::step_base(Server& server, ww_event event) {
     // Enough for a library that counts ticks of 10 ms to reach any election timeout.
     constexpr int most_ticks = 1'000;
@@ -175,16 +185,19 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
     }
 }
 
+// Makes one call to both versions, and compares their actions, in any order, and their statuses. If
+// they differ, it notes the call and throws, which ends the run. A crash counts as an action, so if
+// both versions crash alike, the crash of the changed one is passed on.
 void SideBySideAdapter::call(Server& server, const std::function<void()>& change,
                              const std::function<void()>& base) {
     const Turn turn = current_turn_ = turn_();
     if (turn == Turn::only_change) return change();
-    std::exception_ptr end_of_change;
+    std::exception_ptr crash_of_change;
     if (turn == Turn::only_base)
         call_.change.actions = {"crash: the process ends"};
     else
-        end_of_change = call_catching_crash(change, call_.change);
-    if (turn != Turn::only_base && !end_of_change)
+        crash_of_change = call_catching_crash(change, call_.change);
+    if (turn != Turn::only_base && !crash_of_change)
         status_of(change_.adapter, server.change, *server.change_watcher);
     // The old version gets the state that the changed one got in this call. If the changed one
     // didn't ask for a state, the versions differ anyway.
@@ -192,17 +205,18 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
     if (!call_catching_crash(base, call_.base))
         status_of(base_.adapter, server.base, *server.base_watcher);
 
-    if (!call_.change.status.empty()) server.statuses[0] = call_.change.status;
-    if (!call_.base.status.empty()) server.statuses[1] = call_.base.status;
-    const Words& actions = call_.change.actions;
-    if (server.statuses[0] == server.statuses[1] &&
-        std::is_permutation(actions.begin(), actions.end(), call_.base.actions.begin(),
-                            call_.base.actions.end())) {
-        if (end_of_change) std::rethrow_exception(end_of_change);
+    if (!call_.change.status.empty()) server.change_status = call_.change.status;
+    if (!call_.base.status.empty()) server.base_status = call_.base.status;
+    const std::vector<std::string>& change_actions = call_.change.actions;
+    const std::vector<std::string>& base_actions = call_.base.actions;
+    if (server.change_status == server.base_status &&
+        std::is_permutation(change_actions.begin(), change_actions.end(), base_actions.begin(),
+                            base_actions.end())) {
+        if (crash_of_change) std::rethrow_exception(crash_of_change);
         return;
     }
-    call_.change.status = server.statuses[0];
-    call_.base.status = server.statuses[1];
+    call_.change.status = server.change_status;
+    call_.base.status = server.base_status;
     if (!difference_) difference_ = call_;
     throw raft::ConsensusFailure{"failure", "the versions differ"};
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scenarios/failure/guest_tap.hpp"
 #include "scenarios/runner/guest_raft.hpp"
@@ -14,9 +15,9 @@ namespace whitewater::tools {
 
 // The actions of one version during a call.
 struct VersionAnswer {
-    Words actions;
+    std::vector<std::string> actions;
     std::string status;  // the server's new status; empty if it hasn't changed
-    Words log;
+    std::vector<std::string> log;
 
     bool is_empty() const { return actions.empty() && status.empty(); }
 };

@@ -20,8 +20,11 @@ namespace {
 // Raises the upper end of the delays by up to a quarter, which moves nearly every event. For half
 // of the values of `draw`, it adds less than 2%, so the run stays similar for longer.
 void lengthen_delays(Range<Duration>& delays, std::uint64_t draw) {
-    const auto share = static_cast<std::int64_t>(draw % 256) >> (draw / 256 % 2 * 4);
-    delays.max.us += 1 + delays.max.us * share / 1'024;
+    constexpr std::int64_t whole = 1'024;  // `share` is in these parts
+    const bool is_slight = draw / 256 % 2 == 1;
+    auto share = static_cast<std::int64_t>(draw % 256);
+    if (is_slight) share /= 16;
+    delays.max.us += 1 + delays.max.us * share / whole;
 }
 
 }  // namespace
@@ -45,14 +48,19 @@ std::string Trials::lack_in(const RunId& run) const {
     return why_cannot_run(version_->raft(), original_of_(run).scenario);
 }
 
+// Returns the scenario and options for a trial: the original run, without what this version of the
+// Raft lacks, and varied as `trial.seeding` says. `fresh` takes another seed. `close` keeps the
+// seed, and so the faults, but lengthens the delays. `related` also gives the Raft another seed.
+// The variation depends only on the seed and the trial's number, so both versions get the same.
 Trials::Prepared Trials::prepare(const Trial& trial) const {
     auto [scenario, options] = original_of_(trial.run);
     options.guest = version_;
     drop_unknown_options(version_->raft(), scenario);
     const bool lacks_steps = !why_cannot_run(version_->raft(), scenario).empty();
     if (lacks_steps) drop_lacking_features(version_->raft(), scenario);
-    scenarios::RunOptions how = scenarios::with_known_ids(run_options(options), trial.known);
-    how.max_events = std::min(how.max_events, trial.most_events);
+    scenarios::RunOptions trial_options =
+        scenarios::with_known_ids(run_options(options), trial.known);
+    trial_options.max_events = std::min(trial_options.max_events, trial.most_events);
     const std::uint64_t draw = combine(scenario.setup.seed, trial.number);
     if (trial.seeding == SeedChoice::fresh) scenario.setup.seed = draw;
     if (trial.seeding == SeedChoice::related || trial.seeding == SeedChoice::close) {
@@ -60,16 +68,17 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
         lengthen_delays(scenario.setup.disk.sync, draw >> 16U);
     }
     if (trial.seeding == SeedChoice::related)
-        how.consensus = [create = how.consensus, draw](raft::Settings settings) {
+        trial_options.consensus = [create = trial_options.consensus,
+                                   draw](raft::Settings settings) {
             settings.seed = draw;
             return create(settings);
         };
-    return {std::move(scenario), std::move(how), lacks_steps};
+    return {std::move(scenario), std::move(trial_options), lacks_steps};
 }
 
 Bytes Trials::answer(const Assignment& assignment) const {
-    Reader from(assignment.input);
-    const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(from));
+    Reader reader(assignment.input);
+    const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(reader));
     if (!why_cannot_run(version_->raft(), scenario).empty()) return to_bytes(ScenarioAnswer());
     ScenarioAnswer answer =
         simulate(scenario, {options}, {0, scenario.setup.seed, assignment.should_stop});
@@ -78,14 +87,19 @@ Bytes Trials::answer(const Assignment& assignment) const {
     return to_bytes(answer);
 }
 
+// Runs the trials in workers, and returns their results in the same order. After Ctrl-C, it returns
+// only those that have ended. Each trial travels as an input, because persistent workers were
+// forked before it was chosen. The pool's "seeds" are indices into `trials`.
 std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     if (trials.empty() || options_.is_interrupted()) return {};
     const std::vector<SeedRange> work{{0, 0, trials.size() - 1}};
-    const PoolOptions how{.jobs = options_.jobs,
-                          .is_interrupted = options_.is_interrupted,
-                          .report = [this](const Activity&) { show_progress_(); },
-                          .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
-    Pool pool = version_->is_program() ? Pool(work, persistent_, how) : Pool(work, task_, how);
+    const PoolOptions pool_options{
+        .jobs = options_.jobs,
+        .is_interrupted = options_.is_interrupted,
+        .report = [this](const Activity&) { show_progress_(); },
+        .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
+    Pool pool = version_->is_program() ? Pool(work, persistent_, pool_options)
+                                       : Pool(work, task_, pool_options);
     std::vector<RunResult> results;
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;

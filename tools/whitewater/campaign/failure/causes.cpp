@@ -21,22 +21,25 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
     if (!trace) return std::nullopt;
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
-    for (const sim::TraceFinding& each : trace.value().findings) {
-        if (!scenario || each.id != symptom) continue;
+    for (const sim::TraceFinding& recorded : trace.value().findings) {
+        if (!scenario || recorded.id != symptom) continue;
         scenarios::Finding first;
-        first.verdict = scenarios::verdict_named(each.verdict).value_or(first.verdict);
-        first.at = each.at;
-        first.event = each.event;
-        first.servers = each.servers;
-        Ingredients all = ingredients_of(trace.value(), first);
-        all.merge(ingredients_of(scenario.value().setup, nullptr));
-        return all;
+        first.verdict = scenarios::verdict_named(recorded.verdict).value_or(first.verdict);
+        first.at = recorded.at;
+        first.event = recorded.event;
+        first.servers = recorded.servers;
+        Ingredients ingredients = ingredients_of(trace.value(), first);
+        ingredients.merge(ingredients_of(scenario.value().setup, nullptr));
+        return ingredients;
     }
     return std::nullopt;
 }
 
 }  // namespace
 
+// Groups the failed runs by cause. group_by_cause() takes the earliest run of a group as its
+// example, so the runs are first sorted from the best example to the worst. It asks for an
+// example's shrunk run to learn which faults and features the cause needs.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
                                   ExamplePreference prefer) {
     scenarios::RunList runs = summary.failed_runs();
@@ -51,7 +54,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
     for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
-    for (const auto& each : ranked) runs.push_back(each.second);
+    for (const auto& [run_rank, run] : ranked) runs.push_back(run);
 
     std::map<const FailedRun*, FailureFolder> folders;
     const auto shrink = [&](const FailedRun& run) {
@@ -60,6 +63,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     };
     std::vector<FoundCause> causes;
     for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
+        // The cause's rate is measured against the runs of all random scenarios.
         for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
             if (summary.plan().is_all_drawn(i)) group.cause.rate.of += summary.tally(i).runs;
         causes.push_back({group, folders.at(group.example)});
@@ -80,6 +84,8 @@ void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::
     for (const std::size_t i : scenarios) entry.other_scenarios.push_back(plan.name_of_scenario(i));
 }
 
+// Returns an entry of the summary for each cause. It describes the cause's example, and adds the
+// other IDs and scenarios with which the same cause has shown.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary) {
     std::vector<ListedFailure> entries;
@@ -99,11 +105,11 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         std::set<std::string> ids;
         std::set<std::size_t> scenarios;
         scenarios::RunList same_id;
-        for (const FailedRun* each : found.runs) {
-            std::set<std::string> own_ids = ids_of(*each);
-            if (own_ids.contains(entry.finding.id)) same_id.push_back(each);
+        for (const FailedRun* failed : found.runs) {
+            std::set<std::string> own_ids = ids_of(*failed);
+            if (own_ids.contains(entry.finding.id)) same_id.push_back(failed);
             ids.merge(own_ids);
-            if (each->run.scenario != run.scenario) scenarios.insert(each->run.scenario);
+            if (failed->run.scenario != run.scenario) scenarios.insert(failed->run.scenario);
         }
         // The example is the most harmful run, so the others may have ended before that harm.
         if (count_of(same_id) < entry.runs)

@@ -33,8 +33,8 @@ bool has_debugger() {
 
 // Waits until the user presses Enter, or standard input ends.
 void await_enter() {
-    char c = 0;
-    while (::read(STDIN_FILENO, &c, 1) == 1 && c != '\n') {
+    char typed = 0;
+    while (::read(STDIN_FILENO, &typed, 1) == 1 && typed != '\n') {
     }
 }
 
@@ -54,6 +54,8 @@ void await_debugger_of_program() {
     await_enter();
 }
 
+// Pauses so that the user can set a breakpoint. A separate program needs a debugger of its own. A
+// Raft in this process stops the debugger that is attached, or else waits for one.
 void stop_for_debugger(const Guest* guest) {
     if (guest != nullptr && guest->is_program()) return await_debugger_of_program();
     if (!has_debugger()) {
@@ -65,9 +67,9 @@ void stop_for_debugger(const Guest* guest) {
     print_err("Set a breakpoint in the Raft, and continue.\n");
     // Stop the debugger with SIGTRAP. If the tracer is strace, it passes the signal on, so an empty
     // handler keeps that from ending the process.
-    const auto before = std::signal(SIGTRAP, [](int) {});
+    const auto earlier_handler = std::signal(SIGTRAP, [](int) {});
     std::raise(SIGTRAP);
-    std::signal(SIGTRAP, before);
+    std::signal(SIGTRAP, earlier_handler);
 }
 
 void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event) {
@@ -82,35 +84,41 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 
 }  // namespace
 
+// Runs the failure twice. The first run, in a worker, records all calls to the Raft, and chooses
+// the one to stop at: that of `event`, or else the one that the explanation blames. The second run
+// is in this process, where a debugger can follow it, and pauses before that call.
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
-    RecordedRun first{scenario, result_in_new_process(scenario, options)};
-    if (!record_with_calls(first, run_options(options)).value_or(Bytes()).empty())
-        first.explanation = explanation_of(first.trace);
-    if (first.recording_error) return report_internal_error(*first.recording_error);
-    if (event && (*event == 0 || *event > first.trace.records.size()))
-        return report_errors({about("--stop-at", fmt::format("there is no event {}; the run has {}",
-                                                             *event, first.trace.records.size()))});
-    const bool has_failed = !first.result.findings.empty();
-    const auto stop = event        ? call_of_event(first, *event)
-                      : has_failed ? call_of_cause(first)
-                                   : std::nullopt;
+    RecordedRun recorded{scenario, result_in_new_process(scenario, options)};
+    if (!record_with_calls(recorded, run_options(options)).value_or(Bytes()).empty())
+        recorded.explanation = explanation_of(recorded.trace);
+    if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
+    if (event && (*event == 0 || *event > recorded.trace.records.size()))
+        return report_errors(
+            {about("--stop-at", fmt::format("there is no event {}; the run has {}", *event,
+                                            recorded.trace.records.size()))});
+    const bool has_failed = !recorded.result.findings.empty();
+    std::optional<std::size_t> stop;  // an index into `recorded.calls`
+    if (event)
+        stop = call_of_event(recorded, *event);
+    else if (has_failed)
+        stop = call_of_cause(recorded);
     if (event && !stop)
         return report_errors(
             {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
-    if (!event) event = is_last_call_to_blame(first) ? 0 : first.explanation.cause;
+    if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
 
     sim::Trace trace;
-    scenarios::RunOptions here = run_options(options);
-    here.trace = &trace;
-    std::size_t seen = 0;
-    const scenarios::CallTap tap(here, [&](const CallPart& call) {
-        if (seen++ != stop) return;
-        announce_stop(first, call, *event);
+    scenarios::RunOptions options_here = run_options(options);
+    options_here.trace = &trace;
+    std::size_t calls_seen = 0;
+    const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
+        if (calls_seen++ != stop) return;
+        announce_stop(recorded, call, *event);
         stop_for_debugger(options.guest.get());
     });
-    const scenarios::RunResult result = run_here(scenario, here);
+    const scenarios::RunResult result = run_here(scenario, options_here);
     const std::string command =
         command_to_run(options, scenario.source.file, {result.seed, result.seed});
     if (result.findings.empty())

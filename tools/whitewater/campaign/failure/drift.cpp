@@ -34,6 +34,8 @@ struct MatchedDecisions {
     MatchCount messages;
 };
 
+// Returns a text such as "vote from n1 to n2 (term 3, index 7) arrives", which identifies a
+// delivery or a loss across runs.
 std::string delivery_text(const Record& event) {
     const bool arrives = event.kind == Kind::deliver;
     const bool is_of_client = is_client(event.node) || is_client(event.peer);
@@ -45,8 +47,8 @@ std::string delivery_text(const Record& event) {
         event.a, arrives ? "arrives" : "is lost");
 }
 
-// Calls `visit` for each random decision of the simulator, with its event, the counter in Drift
-// that it belongs to, and a key that identifies it across runs.
+// Calls `visit` for each random decision of the simulator, with its event, the counter in
+// MatchedDecisions that it belongs to, and a key that identifies it across runs.
 template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
     const std::set<sim::Seq> elect_faults = scenarios::faults_of_elect(trace);
@@ -67,25 +69,29 @@ std::string fraction(const MatchCount& count) {
 
 }  // namespace
 
+// Counts how many decisions of `recorded`, up to the event `last`, also occur in `repeated`, and
+// names the first that doesn't. Each decision of `repeated` matches only once.
 std::string matched_decisions_text(const sim::Trace& recorded, sim::Seq last,
                                    const sim::Trace& repeated) {
     std::map<std::string, std::int64_t> unmatched;
     for_each_decision(repeated,
-                      [&](const Record&, auto, const std::string& what) { ++unmatched[what]; });
-    MatchedDecisions drift;
-    std::string missing;
-    for_each_decision(recorded, [&](const Record& event, auto sort, const std::string& what) {
+                      [&](const Record&, auto, const std::string& key) { ++unmatched[key]; });
+    MatchedDecisions matches;
+    std::string first_missing;
+    for_each_decision(recorded, [&](const Record& event, auto counter, const std::string& key) {
         if (event.seq > last) return;
-        const bool is_matched = unmatched[what]-- > 0;
-        for (MatchCount* count : {&drift.all, &(drift.*sort)})
-            *count = {count->matched + (is_matched ? 1 : 0), count->recorded + 1};
-        if (!is_matched && missing.empty())
-            missing = fmt::format("  the first that is missing: {}, at {}\n", printable(what),
-                                  to_text(event.time));
+        const bool is_matched = unmatched[key]-- > 0;
+        for (MatchCount* count : {&matches.all, &(matches.*counter)}) {
+            ++count->recorded;
+            if (is_matched) ++count->matched;
+        }
+        if (!is_matched && first_missing.empty())
+            first_missing = fmt::format("  the first that is missing: {}, at {}\n", printable(key),
+                                        to_text(event.time));
     });
     return fmt::format("decisions: {} matched ({} faults, {} operations, {} messages)\n{}",
-                       fraction(drift.all), fraction(drift.faults), fraction(drift.operations),
-                       fraction(drift.messages), missing);
+                       fraction(matches.all), fraction(matches.faults),
+                       fraction(matches.operations), fraction(matches.messages), first_missing);
 }
 
 }  // namespace whitewater::tools

@@ -42,6 +42,8 @@ class Replay {
            ReplayedRaft raft)
         : failure_(found), shrunk_(shrunk), options_(options), raft_(raft) {}
 
+    // Repeats the failure, prints how far the run has drifted from the saved one and how it ends,
+    // and returns the exit code. It ends with a summary of that one run, as `run` does.
     int run() {
         Scenario shown = options_.scenarios.front();
         RunResult result;
@@ -76,32 +78,36 @@ class Replay {
 
   private:
     // Sets `shown`, which starts as the original scenario, and `result` to the run to print.
-    // Returns true if that is the shrunk run.
+    // Returns true if that is the shrunk run. That one is easier to read, so it is preferred,
+    // unless it disagrees with the original about whether the failure is still there.
     bool choose_run(Scenario& shown, RunResult& result) {
         const Scenario& shrunk = options_.scenarios.back();
-        std::optional<RunResult> of_shrunk;
+        std::optional<RunResult> shrunk_result;
         if (shrunk_.trace_file != failure_.trace_file)
-            of_shrunk = result_in_new_process(shrunk, options_);
+            shrunk_result = result_in_new_process(shrunk, options_);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
         const bool is_of_step = failure_.saved.is_of_step;
-        if (!of_shrunk || !has_saved_failure(*of_shrunk) || is_of_step) {
+        if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
             result = result_in_new_process(shown, options_);
             if (was_interrupted(result)) return false;
             if (!has_saved_failure(result) && !is_excused(result) && !is_of_step &&
                 options_.scenarios.size() > 1)
                 try_other_scenarios(shown, result);
-            const bool agree = of_shrunk && (has_saved_failure(result)
-                                                 ? has_saved_failure(*of_shrunk)
-                                                 : result.verdict == Verdict::passed &&
-                                                       of_shrunk->verdict == Verdict::passed);
-            if (of_shrunk && !agree && has_saved_failure(result))
-                remark_ =
-                    "the shrunk run no longer fails in this way, but another form of it does\n";
-            if (!agree) return false;
+            if (!shrunk_result) return false;
+            if (has_saved_failure(result)) {
+                if (!has_saved_failure(*shrunk_result)) {
+                    remark_ =
+                        "the shrunk run no longer fails in this way, but another form of it does\n";
+                    return false;
+                }
+            } else if (result.verdict != Verdict::passed ||
+                       shrunk_result->verdict != Verdict::passed) {
+                return false;
+            }
         }
         shown = shrunk;
-        result = *of_shrunk;
+        result = *shrunk_result;
         return true;
     }
 
@@ -112,11 +118,11 @@ class Replay {
     // Returns true if the saved failure would no longer fail a run, because it is now marked as
     // known, tolerated, or only advice. Then other seeds would pass whether or not the bug is gone.
     bool is_excused(const RunResult& result) const {
-        const auto is_saved = [this](const scenarios::Finding& each) {
-            return each.id == failure_.saved.id || each.signature == failure_.saved.id;
+        const auto is_saved = [this](const scenarios::Finding& finding) {
+            return finding.id == failure_.saved.id || finding.signature == failure_.saved.id;
         };
-        for (const scenarios::ExcusedFinding& each : result.excused)
-            if (is_saved(each.finding)) return true;
+        for (const scenarios::ExcusedFinding& excused : result.excused)
+            if (is_saved(excused.finding)) return true;
         // A correct Raft may get advice with the same ID elsewhere in a long run.
         const sim::Seq event = failure_.saved.event;
         for (const scenarios::Finding& advice : result.advice)
@@ -127,6 +133,7 @@ class Replay {
         return !saved.known.empty();
     }
 
+    // Prints how many decisions of the saved trace, up to its failure, today's run still has.
     std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario) {
         if (saved.trace_file.empty()) return {};
         const Result<sim::Trace> recorded = load_trace(saved.trace_file);
@@ -168,11 +175,13 @@ class Replay {
             remark_ = fmt::format("the failure is gone, also from {} similar runs\n", tried);
     }
 
+    // Prints the result of the chosen run, says if it is another failure than the saved one, and
+    // writes the files that the options ask for. `command` repeats the run.
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
-        RunCommandOptions alone = options_;
-        alone.scenarios = {scenario};
-        RunFiles files(alone);
+        RunCommandOptions single_run = options_;
+        single_run.scenarios = {scenario};
+        RunFiles files(single_run);
         RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
@@ -203,7 +212,8 @@ class Replay {
 
 }  // namespace
 
-std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder, const Words& setup,
+std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
+                                            const std::vector<std::string>& setup,
                                             std::vector<Scenario>& forms) {
     for (const char* name : {failure_files::plain, failure_files::shrunk}) {
         if (!folder.has(name)) continue;

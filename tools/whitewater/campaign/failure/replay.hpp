@@ -1,13 +1,17 @@
 // Repeats a saved failure with today's code, to see whether it is still there or to debug it.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include "tools/whitewater/campaign/failure/to_shrink.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
 namespace whitewater::tools {
 
 // Appends the other scenarios that the folder has for the same failure. The shrunk one comes last.
-std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder, const Words& setup,
+std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
+                                            const std::vector<std::string>& setup,
                                             std::vector<scenarios::Scenario>& forms);
 
 // Whether a replay runs the Raft that had the failure, or another one. If another one passes, its

@@ -33,8 +33,8 @@ bool matches_id_patterns(const std::string& id, const std::string& patterns) {
     return false;
 }
 
-Words parts_of_field(std::string_view field, std::string_view separator) {
-    Words parts;
+std::vector<std::string> parts_of_field(std::string_view field, std::string_view separator) {
+    std::vector<std::string> parts;
     for (std::size_t start = 0; start < field.size();) {
         const std::size_t end = std::min(field.find(separator, start), field.size());
         parts.emplace_back(field.substr(start, end - start));
@@ -43,6 +43,7 @@ Words parts_of_field(std::string_view field, std::string_view separator) {
     return parts;
 }
 
+// Returns false for a failure that is new against a base, or that the user has kept.
 // A change may bring a second bug with the symptoms of an old one. The old one's name would then
 // tell the author that the change is innocent.
 bool may_be_upstream_bug(const ListedFailure& failure) {
@@ -68,25 +69,31 @@ scenarios::Ingredients ingredients_of_shrunk_run(const scenarios::FailureFolder&
 
 }  // namespace
 
+// Returns true if the shrunk run has all that a known bug needs, and no major feature beyond that.
+// `needs` lists ingredients with ", " between them, and each may have alternatives with " or ".
 bool agrees_with_needs(const scenarios::Ingredients& run, const std::string& needs) {
     const auto is_in_run = [&run](const std::string& name) { return run.contains(name); };
     scenarios::Ingredients named;
     for (const std::string& need : parts_of_field(needs, ", ")) {
-        const Words alternatives = parts_of_field(need, " or ");
+        const std::vector<std::string> alternatives = parts_of_field(need, " or ");
         if (std::none_of(alternatives.begin(), alternatives.end(), is_in_run)) return false;
         named.insert(alternatives.begin(), alternatives.end());
     }
-    // These come about through a change of members, and a snapshot may be sent once it exists.
+    // Each of these needs a change of members, and a snapshot may be sent once it exists.
     for (const char* configuration : {"joint", "learner", "one_voter"})
         if (named.contains(configuration)) named.insert("members");
     if (named.contains("snapshot")) named.insert("sent_snapshot");
-    // Half a vote loses a write after a restart. A run that also needs a snapshot to lose one has
-    // another bug. Other features prove less: a transfer is often just a short way to a new leader.
+    // Say the known bug loses a write after a restart. A run that also needs a snapshot to lose one
+    // has another bug. Other features prove less: a transfer is often just a short way to a new
+    // leader.
     for (const char* feature : {"members", "sent_snapshot"})
         if (run.contains(feature) && !named.contains(feature)) return false;
     return !named.empty();
 }
 
+// Returns the known bugs of this library that the failure resembles, so that the user needn't
+// report them again. A bug must list the failure's ID, and agree with the needs of its shrunk run.
+// Among those, the ones that list most of the failure's other IDs win.
 std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
                                               const ListedFailure& failure) {
     constexpr std::size_t most_bugs = 2;
@@ -94,7 +101,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     const auto files =
         find_scenarios({fmt::format("@{}/{}", upstream_folder, adapter_named(raft))});
     if (!files) return {};
-    const auto run = ingredients_of_shrunk_run(scenarios::FailureFolder(failure.folder));
+    const auto ingredients = ingredients_of_shrunk_run(scenarios::FailureFolder(failure.folder));
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
     for (const ScenarioFile& file : files.value()) {
@@ -102,12 +109,13 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
         if (!text) continue;
         const std::string ids = field_of_comment(text.value(), "IDs");
         if (!matches_id_patterns(failure.finding.id, ids)) continue;
-        if (!agrees_with_needs(run, field_of_comment(text.value(), "Needs"))) continue;
+        if (!agrees_with_needs(ingredients, field_of_comment(text.value(), "Needs"))) continue;
         const auto in_common =
             std::count_if(failure.other_ids.begin(), failure.other_ids.end(),
                           [&ids](const auto& id) { return matches_id_patterns(id, ids); });
         if (in_common < most_in_common) continue;
-        if (in_common > std::exchange(most_in_common, in_common)) closest.clear();
+        if (in_common > most_in_common) closest.clear();
+        most_in_common = in_common;
         const std::string title = field_of_comment(text.value(), "Bug");
         const std::string issue = field_of_comment(text.value(), "Issue");
         closest.try_emplace(title, issue.starts_with("https://") ? issue : file.name);

@@ -71,6 +71,9 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
     return !is_raft_of(project_for_raft(saved.source.source), options.guest->source());
 }
 
+// Returns lines that say whether the Raft of `options` has the failure, too. It compares that Raft,
+// as the base, with the one that had the failure. A folder may come from a stranger, so its Raft is
+// opened only if it is a shipped library's release, or that of the project here.
 std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
                                   const SimulationOptions& options) {
     const scenarios::RaftSource& source = failure.saved.source.source;
@@ -82,17 +85,21 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
         return cannot_tell +
                ", because another timing may only have moved it\n  to run the folder's Raft, too, "
                "and compare the two, name this one with --base\n";
-    const Result<std::shared_ptr<Guest>> finder = open_raft_of(*project, options.terms);
-    if (!finder) return fmt::format("{}: {}\n", cannot_tell, finder.errors().front().message);
+    const Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
+    if (!failed_raft)
+        return fmt::format("{}: {}\n", cannot_tell, failed_raft.errors().front().message);
     SimulationOptions both = options;
-    both.base = std::exchange(both.guest, finder.value());
+    both.base = std::exchange(both.guest, failed_raft.value());
     const Suspect suspect = compare_failure(failure.saved, original, both, 1);
+    // In the order of scenarios::Attribution.
     const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
                                               "this Raft has the failure, too"};
     return fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
                        evidence_for(suspect, "the folder's Raft", "this one"));
 }
 
+// Opens the version that `base` names, and prints whether it has the failure, too, with the
+// evidence. For a new failure, it adds the first call that the two versions answer differently.
 std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
                                               const Scenario& original, SimulationOptions options) {
     // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
@@ -108,6 +115,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     options.base = opened.value().guest;
     print_err("comparing with the base {}\n", opened.value().title);
     const Suspect suspect = compare_failure(failure.saved, original, options, budgets);
+    // In the order of scenarios::Attribution.
     constexpr std::array verdicts{"can't tell whether the base has the failure",
                                   "the failure is new", "the failure is old"};
     print_wrapped(printable_lines(

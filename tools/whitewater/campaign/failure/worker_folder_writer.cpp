@@ -59,19 +59,20 @@ std::function<void()> stage_reporter(const std::string& stage, ProgressLine& pro
 // `inert=`, because the saved scenario already contains the others.
 scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
-    std::erase_if(saved.settings, [](const std::string& s) { return !s.starts_with("inert="); });
+    std::erase_if(saved.settings,
+                  [](const std::string& setting) { return !setting.starts_with("inert="); });
     if (options.guest == nullptr) return {saved};
-    scenarios::FailureOrigin finder{saved, options.raft(), options.guest->source(),
+    scenarios::FailureOrigin origin{saved, options.raft(), options.guest->source(),
                                     options.terms.flags()};
-    finder.defaults = defaults_of(&options.guest->raft());
-    return finder;
+    origin.defaults = defaults_of(&options.guest->raft());
+    return origin;
 }
 
 // Inserts the first difference between two versions of the Raft into the steps of an explanation,
 // which are in the order of time.
 void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
-    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& each) {
-        return !each.events.empty() && each.events.front() > difference.event;
+    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& step) {
+        return !step.events.empty() && step.events.front() > difference.event;
     });
     steps.insert(later, {difference.sentence, {difference.event}});
 }
@@ -100,32 +101,37 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
 bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
     if (!options_.base || !why_cannot_run(options_.base->raft(), shrunk.scenario).empty())
         return false;
-    SimulationOptions of_base = options_;
-    of_base.guest = options_.base;
-    if (match_in(result_in_new_process(shrunk.scenario, of_base), shrunk.finding.id) == nullptr)
+    SimulationOptions base_options = options_;
+    base_options.guest = options_.base;
+    if (match_in(result_in_new_process(shrunk.scenario, base_options), shrunk.finding.id) ==
+        nullptr)
         return false;
     progress_.clear();
     print_err("the base fails the shrunk run, too, so the folder keeps the original one\n");
     return true;
 }
 
+// Searches for a continuation of the run in which the broken rule does harm, such as a lost write,
+// and shrinks that. The rule is marked as known, so that runs go on past it. Returns true if the
+// answer was added to the folder, even if it is that no harm was found.
 bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const Scenario& found,
                                              const Shrunk& shrunk) {
     scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
     if (options_.guest) question.missing = options_.guest->raft().unsupported_features();
-    SimulationOptions knowing = options_;
-    knowing.known.insert(question.word);
+    SimulationOptions with_rule_known = options_;
+    with_rule_known.known.insert(question.word);
     progress_.clear();
     print_err(
         "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
         "  Ctrl-C stops here; 'test' and 'explore' skip both steps with --no-shrink\n",
         time_of_a_stage.count());
-    std::string line = "searching for harm";
-    PoolExecutor searcher(knowing, stage_reporter(line, progress_), limits_for(options_));
+    std::string stage = "searching for harm";
+    PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_), limits_for(options_));
     scenarios::HarmSearchResult answer = search_harm(question, searcher);
     if (answer.harm) {
-        line = "found harm; shrinking " + answer.harm->finding.id;
-        PoolExecutor shrinker(knowing, stage_reporter(line, progress_), limits_for(options_));
+        stage = "found harm; shrinking " + answer.harm->finding.id;
+        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, progress_),
+                              limits_for(options_));
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
     progress_.clear();
@@ -139,7 +145,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
 }
 
 bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
-    // A report without its story would pass for a finished one, also with --resume.
+    // A report without its explanation would pass for a finished one, also with --resume.
     return !is_cut_short_ && write_file(file, content);
 }
 

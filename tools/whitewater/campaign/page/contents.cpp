@@ -20,13 +20,16 @@ CampaignPage::Kind kind_on_page(const scenarios::Finding& finding) {
     return finding.gravity == raft::Gravity::harm ? harm : hazard;
 }
 
-Words facts_of(const Plan& plan) {
-    Words facts = {fmt::format("{}; Whitewater {}", title_of_plan(plan), plan.version)};
+std::vector<std::string> facts_of(const Plan& plan) {
+    std::vector<std::string> facts = {
+        fmt::format("{}; Whitewater {}", title_of_plan(plan), plan.version)};
     if (!plan.options.settings.empty())
         facts.push_back(fmt::format("Settings: {}", fmt::join(plan.options.settings, ", ")));
     return facts;
 }
 
+// Sorts the checks into those that some run has exercised, and those that none has. A skipped check
+// gets the reason and the remedy in place of its meaning.
 CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
     CampaignPage::Coverage coverage{"Checks", "A check is exercised once it compares something."};
     if (!tally.checked) return {"Checks", "No run has recorded which checks compared something."};
@@ -36,9 +39,9 @@ CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
         const bool is_checked = tally.checked->test(i);
         const auto skipped = tally.exemptions.find("not_checked." + item.name);
         if (!is_checked && skipped != tally.exemptions.end()) {
-            const scenarios::Exemption& why = skipped->second.example;
-            item.remark = "skipped, because " + why.reason;
-            if (!why.remedy.empty()) item.remark += "; to check it, " + why.remedy;
+            const scenarios::Exemption& exemption = skipped->second.example;
+            item.remark = "skipped, because " + exemption.reason;
+            if (!exemption.remedy.empty()) item.remark += "; to check it, " + exemption.remedy;
         }
         if (is_checked) item.remark.clear();
         (is_checked ? coverage.exercised : coverage.never).push_back(item);
@@ -46,6 +49,8 @@ CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
     return coverage;
 }
 
+// Sorts the kinds of faults into those that took effect, and those that never did. `runs` has the
+// number of runs in which each took effect.
 CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint64_t>& runs) {
     using enum scenarios::FaultKind;
     CampaignPage::Coverage coverage{
@@ -64,17 +69,21 @@ CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint6
     return coverage;
 }
 
+// Sorts features such as snapshots into those that worked in some run, and those that never did.
+// Our own Raft, for which `plan.raft` is empty, is watched only in a sample of `watched` runs. For
+// another Raft, it says whether any run has asked for the feature.
 CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const Plan& plan,
                                             std::uint64_t watched) {
+    const bool is_own_raft = plan.raft.empty();
     CampaignPage::Coverage coverage{"Features", "A feature is exercised once it works."};
-    if (plan.raft.empty() ? watched == 0 : !tally.checked)
-        return {"Features", "No run has recorded which features worked."};
-    if (plan.raft.empty())
+    const bool is_recorded = is_own_raft ? watched != 0 : tally.checked.has_value();
+    if (!is_recorded) return {"Features", "No run has recorded which features worked."};
+    if (is_own_raft)
         coverage.note += fmt::format(" This is based on a sample of {}.", counted(watched, "run"));
     for (const scenarios::WatchedFeature& feature : scenarios::watched_features) {
         CampaignPage::Item item{std::string(feature.name)};
         const bool has_worked = tally.worked.contains(item.name);
-        if (const auto asked = tally.asked.find(item.name); !has_worked && !plan.raft.empty())
+        if (const auto asked = tally.asked.find(item.name); !has_worked && !is_own_raft)
             item.remark =
                 asked == tally.asked.end()
                     ? fmt::format("no run that passed asked for it; that needs {}", feature.flag)
@@ -87,27 +96,30 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
 
 }  // namespace
 
+// Adds the failures, the advice, and the exemptions to the page. Advice about all runs together
+// waits for the end of the campaign. Known failures and skipped checks are no exemptions here,
+// because the page lists them elsewhere.
 void Summary::add_findings(CampaignPage& page, Stage stage) const {
     using enum CampaignPage::Kind;
-    for (ListedFailure& each : failures(stage)) {
-        each.harm.clear();  // the page shows it with the explanation instead
-        Words facts = facts_about(each, Length::complete);
-        for (const std::string& fact : {each.reason, each.link})
+    for (ListedFailure& failure : failures(stage)) {
+        failure.harm.clear();  // the page shows it with the explanation instead
+        std::vector<std::string> facts = facts_about(failure, Length::complete);
+        for (const std::string& fact : {failure.reason, failure.link})
             if (!fact.empty()) facts.push_back(fact);
-        const bool is_open = each.status == ListedFailure::Status::unattributed;
-        facts.insert(facts.end(), each.notes.begin(), each.notes.end());
-        const bool is_compared = is_open || each.status == ListedFailure::Status::old;
-        page.findings.push_back({each.needs_attention() ? kind_on_page(each.finding) : known,
-                                 each.finding.id, each.finding.sentence, each.runs, each.first_run,
-                                 each.command, each.folder, title_of(each), facts,
-                                 is_compared ? label_of(each) : ""});
+        const bool is_unattributed = failure.status == ListedFailure::Status::unattributed;
+        facts.insert(facts.end(), failure.notes.begin(), failure.notes.end());
+        const bool is_compared = is_unattributed || failure.status == ListedFailure::Status::old;
+        page.findings.push_back({failure.needs_attention() ? kind_on_page(failure.finding) : known,
+                                 failure.finding.id, failure.finding.sentence, failure.runs,
+                                 failure.first_run, failure.command, failure.folder,
+                                 title_of(failure), facts, is_compared ? label_of(failure) : ""});
     }
     for (const auto& [id, group] : total_.advice)
         page.findings.push_back({advice, id, group.example.sentence, group.runs,
                                  run_name(group.first), command_to_repeat(plan_, group.first)});
     if (stage == Stage::ended)
-        for (const scenarios::Finding& each : judge_whole_campaign().advice)
-            page.findings.push_back({advice, each.id, each.sentence});
+        for (const scenarios::Finding& finding : judge_whole_campaign().advice)
+            page.findings.push_back({advice, finding.id, finding.sentence});
     for (const auto& [id, group] : total_.exemptions)
         if (!id.starts_with("known.") && !id.starts_with("not_checked."))
             page.exemptions.push_back(
@@ -115,6 +127,8 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
                                  run_name(group.first), group.example.what, group.example.reason)});
 }
 
+// Adds a folded section that says for each budget what the runs have counted, or that none reached
+// one of its cases.
 void Summary::add_budgets(CampaignPage& page) const {
     CampaignPage::Coverage coverage{
         "Budgets",
@@ -135,6 +149,8 @@ void Summary::add_budgets(CampaignPage& page) const {
     page.coverage.push_back(std::move(coverage));
 }
 
+// Returns the contents of the campaign's page. While the search is running, the page has no final
+// verdict, and no remarks on what was never tried, because later runs may still try it.
 CampaignPage Summary::page(Stage stage) const {
     using enum CampaignPage::State;
     CampaignPage page;
@@ -145,8 +161,8 @@ CampaignPage Summary::page(Stage stage) const {
     page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
                      coverage_of_features(total_, plan_, sampled_runs_)};
     add_budgets(page);
-    for (const scenarios::Exemption& each : plan_.left_out)
-        page.exemptions.push_back({each.what, "not applicable: " + each.reason});
+    for (const scenarios::Exemption& left_out : plan_.left_out)
+        page.exemptions.push_back({left_out.what, "not applicable: " + left_out.reason});
     if (stage == Stage::running) {
         page.state = total_.failed > 0 ? failed : unfinished;
         page.verdict = total_.failed > 0 ? "FAILED, and not finished" : "Not finished";
@@ -157,9 +173,9 @@ CampaignPage Summary::page(Stage stage) const {
     for (const std::string& warning : warnings()) page.facts.push_back(warning);
     for (const std::string& line : lines_for_inapplicable_runs()) page.facts.push_back(line);
     const scenarios::Verdict worst = verdict();
-    page.state = worst == scenarios::Verdict::passed        ? passed
-                 : worst == scenarios::Verdict::interrupted ? unfinished
-                                                            : failed;
+    page.state = failed;
+    if (worst == scenarios::Verdict::passed) page.state = passed;
+    if (worst == scenarios::Verdict::interrupted) page.state = unfinished;
     page.verdict = fmt::format("{}{}", page.state == failed ? "FAILED: " : "", name_of(worst));
     return page;
 }

@@ -27,13 +27,15 @@ bool is_campaign_page(const std::string& file) {
 // Returns the path of `file` relative to the page. Like a browser, it doesn't follow symbolic
 // links.
 std::string path_relative_to_page(const std::string& page, const std::string& file) {
-    std::error_code none;
-    const fs::path base = fs::absolute(page, none).lexically_normal().parent_path();
-    return fs::absolute(file, none).lexically_normal().lexically_relative(base);
+    std::error_code ignored;
+    const fs::path base = fs::absolute(page, ignored).lexically_normal().parent_path();
+    return fs::absolute(file, ignored).lexically_normal().lexically_relative(base);
 }
 
 }  // namespace
 
+// Returns what the page shows of a failure's folder: the explanation, the shrunk scenario, and
+// links to its files. The page is rewritten often, so each folder is read only once.
 const FailureDetails& PageFile::details_in(const std::string& folder) {
     const auto [found, is_new] = details_by_folder_.try_emplace(folder);
     FailureDetails& details = found->second;
@@ -56,10 +58,10 @@ const FailureDetails& PageFile::details_in(const std::string& folder) {
 
 // Writes the page. Returns what went wrong, or an empty string.
 std::string PageFile::try_to_write(const CampaignPage& page) {
-    if (std::error_code none; name_ == Name::by_default) {
-        if (fs::exists(path_, none) && !is_campaign_page(path_))
+    if (std::error_code ignored; name_ == Name::by_default) {
+        if (fs::exists(path_, ignored) && !is_campaign_page(path_))
             return "did not write the search's page, because another file is in " + path_;
-        fs::create_directories(fs::path(path_).parent_path(), none);
+        fs::create_directories(fs::path(path_).parent_path(), ignored);
     }
     const std::string html = to_html(
         page,

@@ -7,9 +7,11 @@
 
 namespace whitewater::tools {
 
+// Reads the options that can change a verdict. Older files lack the optional fields. Throws if a
+// value is invalid, which read_json() turns into an error.
 VerdictOptions verdict_options_in(const Json& json) {
     VerdictOptions options;
-    if (const auto error = options.add_settings(json.at("set").get<Words>()))
+    if (const auto error = options.add_settings(json.at("set").get<std::vector<std::string>>()))
         throw std::invalid_argument(error->message);
     json.at("known").get_to(options.known);
     json.at("strict").get_to(options.strict);
@@ -25,7 +27,7 @@ VerdictOptions verdict_options_in(const Json& json) {
 
 Guest::Terms terms_in(const Json& json) {
     Guest::Terms terms;
-    terms.add(json.value("raft_flags", Words()));
+    terms.add(json.value("raft_flags", std::vector<std::string>()));
     return terms;
 }
 

@@ -31,14 +31,15 @@ Duration duration_in(const Json& json) {
 void write_counts(const scenarios::BudgetCounts& counts, Json& json) {
     if (!counts.empty()) json["costs"] = Json::object();
     for (std::size_t i = 0; i < counts.size(); ++i) {
-        const auto& [cost, server, at] = counts[i];
+        const auto& [cost, server, first_time] = counts[i];
         if (cost.all == 0) continue;
         json["costs"][std::string(all_budgets()[i].name)] =
             server == nobody ? Json{cost.needless, cost.all}
-                             : Json{cost.needless, cost.all, server.value, at.us};
+                             : Json{cost.needless, cost.all, server.value, first_time.us};
     }
 }
 
+// Reads what write_counts() wrote, with one count for each budget of today's table.
 scenarios::BudgetCounts counts_in(const Json& json) {
     scenarios::BudgetCounts counts;
     for (const scenarios::Budget& budget : all_budgets()) {
@@ -56,12 +57,13 @@ scenarios::BudgetCounts counts_in(const Json& json) {
 }
 
 std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* field) {
-    std::vector<scenarios::Exemption> list;
-    for (const Json& each : json.value(field, Json::array()))
-        list.push_back({each.at("id").get<std::string>(), each.at("what").get<std::string>(),
-                        each.at("reason").get<std::string>(), each.value("remedy", ""),
-                        each.value("under", "")});
-    return list;
+    std::vector<scenarios::Exemption> exemptions;
+    for (const Json& exemption : json.value(field, Json::array()))
+        exemptions.push_back({exemption.at("id").get<std::string>(),
+                              exemption.at("what").get<std::string>(),
+                              exemption.at("reason").get<std::string>(),
+                              exemption.value("remedy", ""), exemption.value("under", "")});
+    return exemptions;
 }
 
 // Returns the saved gravity of a finding. For an older record without one, returns the worst that
@@ -81,8 +83,8 @@ void write_run_coverage(const scenarios::RunResult& result, Json& json) {
     if (!figures.asked.empty()) json["asked"] = figures.asked;
     if (!figures.asked.empty()) json["fairness"] = figures.fairness;
     if (!figures.worked.empty()) json["worked"] = figures.worked;
-    for (const scenarios::Finding& each : result.advice)
-        json["advice"].push_back({{"id", each.id}, {"sentence", each.sentence}});
+    for (const scenarios::Finding& advice : result.advice)
+        json["advice"].push_back({{"id", advice.id}, {"sentence", advice.sentence}});
 }
 
 // Reads what write_run_coverage() wrote. Older records have none of these fields.
@@ -93,10 +95,10 @@ void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     if (json.contains("asked")) json["asked"].get_to(figures.asked);
     if (json.contains("fairness")) figures.fairness = count_in(json["fairness"]);
     if (json.contains("worked")) json["worked"].get_to(figures.worked);
-    for (const Json& each : json.value("advice", Json::array())) {
+    for (const Json& saved : json.value("advice", Json::array())) {
         scenarios::Finding& advice = result.advice.emplace_back();
-        each.at("id").get_to(advice.id);
-        each.at("sentence").get_to(advice.sentence);
+        saved.at("id").get_to(advice.id);
+        saved.at("sentence").get_to(advice.sentence);
     }
 }
 
@@ -155,16 +157,19 @@ scenarios::FailedRun failure_in_record(const Json& json) {
 // Returns "libmine" for a title such as "libmine 1.4.0" or "libmine v1.4, 5f0c21ab". A campaign
 // that version 0.2.0 has saved doesn't store the name itself.
 std::string name_in_title(const std::string& title) {
-    for (std::size_t at = title.find(' '); at != std::string::npos; at = title.find(' ', at + 1)) {
-        if (at > 0 && title[at - 1] == ',') return title.substr(0, at - 1);
-        const char first = title[at + 1] == 'v' ? title[at + 2] : title[at + 1];
-        if (first >= '0' && first <= '9') return title.substr(0, at);
+    for (std::size_t space = title.find(' '); space != std::string::npos;
+         space = title.find(' ', space + 1)) {
+        if (space > 0 && title[space - 1] == ',') return title.substr(0, space - 1);
+        const char next_char = title[space + 1] == 'v' ? title[space + 2] : title[space + 1];
+        if (next_char >= '0' && next_char <= '9') return title.substr(0, space);
     }
     return title;
 }
 
 }  // namespace
 
+// Returns the plan of a search as a line of JSON. It has the scenarios' texts and all that is known
+// about the Raft, so that `--resume` and `merge` need neither the files nor the adapter.
 std::string to_json(const Plan& plan) {
     Json json;
     json["format"] = folder_format_version;
@@ -191,6 +196,8 @@ std::string to_json(const Plan& plan) {
     return json_line(json);
 }
 
+// Reads the plan that to_json() has written. A field that older versions didn't write gets a
+// default, so their searches can still be merged.
 Result<Plan> plan_in_file(const std::string& name) {
     Plan plan;
     auto errors = read_json_file(name, [&plan](const Json& json) {
@@ -201,7 +208,7 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
         plan.raft_option = json.value("raft_option", "--raft FILE");
         plan.terms = terms_in(json);
-        plan.declared = {.names = json.value("features", Words()),
+        plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),
                          .files_option = json.value("files_option", "")};
         plan.left_out = exemptions_in(json, "not_applicable");
@@ -223,6 +230,9 @@ Result<Plan> plan_in_file(const std::string& name) {
     return plan;
 }
 
+// Returns a run as a line of the search's log. It has all that the summary needs, so `--resume` and
+// `merge` can count the run without repeating it. Most empty fields are left out, because a log may
+// have millions of lines.
 std::string to_json(const RunRecord& record) {
     Json json;
     json["seed"] = record.run.seed;
@@ -231,7 +241,8 @@ std::string to_json(const RunRecord& record) {
     json["verdict"] = name_of(result.verdict);
     if (result.verdict != scenarios::Verdict::passed) write_finding(result.findings.front(), json);
     if (record.has_failed())
-        for (const auto& each : record.failures) json["failures"].push_back(json_of_failure(each));
+        for (const auto& failed : record.failures)
+            json["failures"].push_back(json_of_failure(failed));
     if (record.passes_if_ignored) json["passes_behind"] = true;
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
@@ -248,6 +259,8 @@ std::string to_json(const RunRecord& record) {
     return json_line(json);
 }
 
+// Reads a line of the search's log, as to_json() or an older version has written it. `place` names
+// that line in errors.
 Result<RunRecord> parse_record(std::string_view text, const Place& place) {
     RunRecord record;
     auto errors = read_json(text, place, [&record](const Json& json) {
@@ -257,8 +270,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         result.seed = record.run.seed;
         result.verdict = verdict_in(json);
         if (result.verdict != scenarios::Verdict::passed) result.findings = {finding_in(json)};
-        for (const Json& each : json.value("failures", Json::array()))
-            record.failures.push_back(failure_in_record(each));
+        for (const Json& failure : json.value("failures", Json::array()))
+            record.failures.push_back(failure_in_record(failure));
         if (record.has_failed() && record.failures.empty())
             record.failures = {failure_in_record(json)};
         record.passes_if_ignored = json.value("passes_behind", false);
@@ -270,8 +283,8 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         result.figures.answered = count_in(json.at("answered"));
         read_run_coverage(json, result);
         record.has_feature_sample = json.value("watched", false);
-        record.faults = json.value("faults", Words());
-        result.warnings = json.value("warnings", Words());
+        record.faults = json.value("faults", std::vector<std::string>());
+        result.warnings = json.value("warnings", std::vector<std::string>());
         if (json.contains("costs")) record.counts = counts_in(json["costs"]);
         if (json.contains("situations")) json["situations"].get_to(record.situations.emplace());
         record.ended_search_early = json.value("conclusive", false);

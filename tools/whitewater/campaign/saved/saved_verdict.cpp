@@ -22,11 +22,13 @@ SavedRaft saved_raft_in(const Json& json) {
          json.value("version", ""), json.value("checkout", "")},
         json.at("directory").get<std::string>(),
         json.at("directory_from_folder").get<std::string>(),
-        json.at("needs").get<Words>()};
+        json.at("needs").get<std::vector<std::string>>()};
 }
 
 }  // namespace
 
+// Reads the parts of a failure's verdict.json that a replay needs. Folders of older versions lack
+// some fields, and name the finding by its signature instead of an ID.
 Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
     SavedVerdict saved;
     auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
@@ -55,24 +57,29 @@ SavedVerdict verdict_beside(const std::filesystem::path& file) {
     return saved ? saved.value() : SavedVerdict();
 }
 
+// Returns the first of three directories that has all files which the saved Raft needs: the same
+// place relative to the failure's folder, in case the checkout has moved; the saved directory; and
+// the working directory. If none has, the error says which option names the Raft.
 Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder) {
     using std::filesystem::path;
-    std::error_code none;
+    std::error_code ignored;
     std::vector<path> places{path(folder) / raft.directory_from_folder, raft.directory, "."};
     // Skip the place relative to the folder if no file can confirm it. Absolute paths can't, and
     // "." exists everywhere, so "." counts only if that place is the top of a project.
-    const bool is_top = std::filesystem::exists(places.front() / scenarios::project_file, none) ||
-                        std::filesystem::exists(places.front() / ".git", none);
-    if (std::all_of(raft.needs.begin(), raft.needs.end(), [&](const std::string& file) {
-            return file.starts_with('/') || (file == "." && !is_top);
-        }))
+    const bool is_top =
+        std::filesystem::exists(places.front() / scenarios::project_file, ignored) ||
+        std::filesystem::exists(places.front() / ".git", ignored);
+    const auto proves_nothing = [&](const std::string& file) {
+        return file.starts_with('/') || (file == "." && !is_top);
+    };
+    if (std::all_of(raft.needs.begin(), raft.needs.end(), proves_nothing))
         places.erase(places.begin());
     for (const path& place : places) {
         const auto is_there = [&](const std::string& file) {
-            return std::filesystem::exists(place / file, none);
+            return std::filesystem::exists(place / file, ignored);
         };
         if (is_there(".") && std::all_of(raft.needs.begin(), raft.needs.end(), is_there))
-            return std::filesystem::proximate(place, none).string();
+            return std::filesystem::proximate(place, ignored).string();
     }
     const char* option = raft.source.file.empty() ? "--raft-command" : "--raft";
     if (!raft.source.checkout.empty()) option = "--raft-source";
@@ -81,15 +88,15 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
 }
 
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
-    std::string found = scenarios::found_with(scenario.source.lines);
+    std::string original_raft = scenarios::found_with(scenario.source.lines);
     // Older folders name their Raft only in verdict.json, and not in a comment of the scenario.
-    if (found.empty()) found = verdict_beside(scenario.source.file).raft;
-    const auto name = [](const std::string& title) {
+    if (original_raft.empty()) original_raft = verdict_beside(scenario.source.file).raft;
+    const auto name_in = [](const std::string& title) {
         return title.substr(0, title.find_first_of(" ,"));
     };
-    if (found.empty() || name(found) == name(raft)) return;
+    if (original_raft.empty() || name_in(original_raft) == name_in(raft)) return;
     print_err("{}: warning: this was found with {}, but now runs with {}\n", scenario.source.file,
-              found,
+              original_raft,
               raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "
                              "--raft or --raft-command"
                            : raft);

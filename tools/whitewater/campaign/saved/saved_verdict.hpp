@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "scenarios/failure/files.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
@@ -18,7 +19,7 @@ struct SavedRaft {
     scenarios::RaftSource source;       // empty: the folder doesn't say
     std::string directory;              // the working directory when it was saved
     std::string directory_from_folder;  // that directory, relative to the failure's folder
-    Words needs;                        // the files that must exist to open the Raft
+    std::vector<std::string> needs;     // the files that must exist to open the Raft
 };
 
 // The part of verdict.json that a replay needs.

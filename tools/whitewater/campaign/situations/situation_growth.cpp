@@ -34,6 +34,8 @@ std::size_t SituationGrowth::reached_after(std::size_t runs) const {
     return reached;
 }
 
+// Returns a line that compares the number of situations after all runs with that after fewer. It
+// tells the user whether a longer search would still reach new ones.
 std::string SituationGrowth::text() const {
     if (is_empty()) return "situations: unknown, because no run was made with --coverage";
     const std::size_t runs = measured_.size();

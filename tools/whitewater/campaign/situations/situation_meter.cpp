@@ -65,6 +65,8 @@ void SituationMeter::on_fact(const sim::Fact& fact) {
     if (next_ != nullptr) next_->on_fact(fact);
 }
 
+// Updates what the meter knows of a server from one of its events. In these events, `a` is an index
+// of the log, and `b` is the number of a save.
 void SituationMeter::follow_server(const sim::Record& event) {
     using enum kv::TraceKind;
     Server& server = servers_[event.node.value];
@@ -102,6 +104,9 @@ void SituationMeter::follow_transfer(const sim::Record& request) {
             server.transfers_until = request.time + transfer_time_;
 }
 
+// Returns a number for the receiver's state and the message that it gets, with one digit for each
+// property in the list of situation_meter.hpp. Terms and indices count only by how they compare, so
+// that the same situation has the same number in every run.
 SituationId SituationMeter::situation_at(const sim::Record& delivery) const {
     constexpr std::uint32_t role_count = 5;
     const Server& receiver = servers_[delivery.node.value];

@@ -27,9 +27,10 @@ std::string activity_text(const Activity& activity) {
     if (call == "start") return fmt::format(" while {} started", server);
     if (call == "end_of_save") return fmt::format(" while {} handled the end of a save", server);
     if (call == "membership_change") call = "membership change";
-    return fmt::format(" while {} handled {} {}{}", server,
-                       call.find_first_of("aeio") == 0 ? "an" : "a", call,
-                       activity.peer == nobody ? "" : " from " + name_of(activity.peer));
+    const bool starts_with_vowel = call.find_first_of("aeio") == 0;
+    const std::string sender = activity.peer == nobody ? "" : " from " + name_of(activity.peer);
+    return fmt::format(" while {} handled {} {}{}", server, starts_with_vowel ? "an" : "a", call,
+                       sender);
 }
 
 std::string signal_word(int signal) {
@@ -52,6 +53,7 @@ CrashReport with_stack(CrashReport crash, const Death& death) {
     return crash;
 }
 
+// Returns the finding for a failed assert(). `when` is the result of activity_text().
 Finding assertion_finding(const Death& death, const std::string& when) {
     const FailedAssertion& failed = death.activity.assertion;
     const std::string expression(failed.expression.view());
@@ -85,36 +87,43 @@ std::optional<CrashReport> reason_in_output(const Death& death,
 // Adds the printed reason and the crashed function to the finding's sentence and ID.
 Finding with_reason(Finding finding, const Death& death) {
     constexpr std::size_t longest_reason = 300;
-    const auto said = reason_in_output(death, scenarios::crash_at_end_of(death.output));
-    const auto old = reason_in_output(death, scenarios::crash_in(death.output));
+    // Earlier versions looked for the reason in another way. Users may have saved the ID that this
+    // gave, so the finding keeps it as its old ID.
+    const auto reason = reason_in_output(death, scenarios::crash_at_end_of(death.output));
+    const auto reason_for_old_id = reason_in_output(death, scenarios::crash_in(death.output));
     // Use "Segmentation fault", and not signal_word()'s "sigsegv". Otherwise, a crash in a function
     // named "tick" would get crash.sigsegv_in_tick, the old ID for any crash during a tick.
     const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
-    const CrashReport crash = with_stack(said.value_or(signal), death);
+    const CrashReport crash = with_stack(reason.value_or(signal), death);
     if (!crash.place.name.empty()) finding.sentence += " in " + crash.place.name;
-    if (said) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_reason));
-    identify(finding, crash, with_stack(old.value_or(signal), death));
+    if (reason) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_reason));
+    identify(finding, crash, with_stack(reason_for_old_id.value_or(signal), death));
     return finding;
 }
 
+// Returns the finding for a worker that was killed because one event took too long. `place` ends
+// the ID, as in "hang.in_tick". `call` is the call to the Raft that was running, or empty.
 Finding hang_finding(const Death& death, const std::string& place, const std::string& call) {
     const std::string when = activity_text(death.activity);
-    const char* what = death.cause == Death::Cause::sleep
-                           ? "slept for seconds without using the processor"
-                           : "did not end";
+    const char* symptom = death.cause == Death::Cause::sleep
+                              ? "slept for seconds without using the processor"
+                              : "did not end";
     if (death.activity.program == Activity::Program::none)
         return make_finding(Verdict::safety, "hang." + place,
-                            fmt::format("an event {}{}, so the process was killed", what, when),
+                            fmt::format("an event {}{}, so the process was killed", symptom, when),
                             {raft::old_call_words(call)});
     Finding finding = make_finding(
         Verdict::safety, "hang." + place,
-        fmt::format("an event {}{}, so the program was killed{}", what, when,
+        fmt::format("an event {}{}, so the program was killed{}", symptom, when,
                     death.cause == Death::Cause::sleep ? "; does it write `D` and flush?" : ""),
         {""});
     finding.old_id = "hang.program";
     return finding;
 }
 
+// Returns the finding that says why a worker died, without its time and server. Ctrl-C and a
+// SIGKILL from outside aren't the Raft's fault. Any other exit, hang, or crash is a failure of
+// safety, and its ID names the call to the Raft that was running.
 Finding finding_for_cause(const Death& death) {
     const Activity& activity = death.activity;
     if (death.cause == Death::Cause::stopped)

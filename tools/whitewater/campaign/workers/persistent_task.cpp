@@ -12,18 +12,20 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
                       task.options.until, task.options.known, task.is_recorded);
 }
 
+// Reads the values in the order in which encode_persistent_run() writes them, and runs that
+// scenario. Only the runs of the campaign itself come without an input, and `search` runs those.
 WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask search) {
     return [options, search = std::move(search)](const Assignment& assignment) {
         if (assignment.input.empty()) return search(assignment);
-        Reader from(assignment.input);
-        const auto text = read_value<std::string>(from);
+        Reader reader(assignment.input);
+        const auto text = read_value<std::string>(reader);
         const Result<scenarios::Scenario> parsed =
-            scenarios::parse(text, read_value<std::string>(from));
+            scenarios::parse(text, read_value<std::string>(reader));
         ScenarioTask task{options};
-        task.options.max_events = read_value<std::uint64_t>(from);
-        task.options.until = read_value<std::optional<Time>>(from);
-        task.options.known = read_value<std::set<std::string>>(from);
-        task.is_recorded = read_value<bool>(from);
+        task.options.max_events = read_value<std::uint64_t>(reader);
+        task.options.until = read_value<std::optional<Time>>(reader);
+        task.options.known = read_value<std::set<std::string>>(reader);
+        task.is_recorded = read_value<bool>(reader);
         if (parsed) {
             const std::vector<scenarios::Scenario> only{parsed.value()};
             return task_of(only, task)({0, only.front().setup.seed, assignment.should_stop});

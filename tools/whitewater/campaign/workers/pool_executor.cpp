@@ -32,24 +32,28 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 // indices into `scenarios`.
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
-    PoolOptions how{
+    PoolOptions pool_options{
         .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
-    if (!task.is_recorded) how.is_interrupted = [this] { return is_interrupted(); };
+    if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
     if (PersistentWorkers* workers = options_.persistent_workers.get()) {
         if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
-        how.batch = persistent_batch;
-        how.input_of = [&scenarios, task](std::uint64_t i) {
+        pool_options.batch = persistent_batch;
+        pool_options.input_of = [&scenarios, task](std::uint64_t i) {
             return encode_persistent_run(scenarios[i], task);
         };
-        return {work, *workers, how};
+        return {work, *workers, pool_options};
     }
-    const WorkerTask run_scenario = [&scenarios,
-                               run_seed = task_of(scenarios, task)](const Assignment& of) {
-        return run_seed({of.seed, scenarios[of.seed].setup.seed, of.should_stop});
+    const WorkerTask run_seed = task_of(scenarios, task);
+    const WorkerTask run_scenario = [&scenarios, run_seed](const Assignment& assignment) {
+        const std::uint64_t index = assignment.seed;
+        return run_seed({index, scenarios[index].setup.seed, assignment.should_stop});
     };
-    return {work, run_scenario, how};
+    return {work, run_scenario, pool_options};
 }
 
+// Runs the scenarios in workers, and passes their results to `next`, in order. Stops when `next`
+// returns false, at a limit on the work, or after Ctrl-C. If a run has killed its worker, it is
+// repeated up to that event, because the shrinker may be looking for one of its earlier findings.
 void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
                        const std::function<bool(const RunResult&)>& next) {
     if (scenarios.empty()) return;

@@ -33,9 +33,9 @@ void append_call_part(int file, const CallPart& part) {
 std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
     const std::string bytes = file.text(INT64_MAX / 2);
     std::vector<CallPart> parts;
-    for (Reader from(as_bytes(bytes)); from.ok() && !from.at_end();) {
-        auto part = read_value<CallPart>(from);
-        if (from.ok()) parts.push_back(std::move(part));
+    for (Reader reader(as_bytes(bytes)); reader.ok() && !reader.at_end();) {
+        auto part = read_value<CallPart>(reader);
+        if (reader.ok()) parts.push_back(std::move(part));
     }
     return parts;
 }
@@ -49,10 +49,11 @@ std::optional<Finding> unexpected_end(const Outcome& repetition, const RunResult
     const Finding& end = repeated.findings.front();
     // The ID of a crash may quote the last line of the log, which only a recorded run writes.
     const auto is_alike = [&end](const Finding& finding) { return finding.name == end.name; };
-    bool had_it = std::any_of(original.findings.begin(), original.findings.end(), is_alike);
+    bool original_had_it =
+        std::any_of(original.findings.begin(), original.findings.end(), is_alike);
     for (const scenarios::ExcusedFinding& excused : original.excused)
-        had_it |= is_alike(excused.finding);
-    if (had_it && repeated.figures.steps >= original.figures.steps) return std::nullopt;
+        original_had_it |= is_alike(excused.finding);
+    if (original_had_it && repeated.figures.steps >= original.figures.steps) return std::nullopt;
     return end;
 }
 
@@ -66,16 +67,19 @@ Finding recording_error(const Finding& end, std::string_view recorded) {
 
 }  // namespace
 
-// A recording that crashes must not pass for a crash of the Raft. To tell the two apart, this
-// repeats such a run without the calls. If it then ends as the original did, the fault was ours.
+// Records the run's trace and its calls to the Raft, in a worker. A recording that crashes must not
+// pass for a crash of the Raft. So if it ends in another way than the original run, this records
+// the run again, without the calls. If that one ends as the original did, or crashes outside of any
+// server, the fault is Whitewater's, and `run.recording_error` says so.
 std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
-    const std::vector<scenarios::Scenario> alone{run.scenario};
+    const std::vector<scenarios::Scenario> only_scenario{run.scenario};
     const WorkerTask tapped = task_of(
-        alone, {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
-                    append_call_part(calls.file(), part);
-                }});
+        only_scenario,
+        {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
+             append_call_part(calls.file(), part);
+         }});
     // The pool repeats a run that seemed to hang in a sleep, so drop the calls of the first try.
     const WorkerTask task = [&](const Assignment& assignment) {
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
@@ -85,20 +89,22 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
     Outcome outcome = outcome_alone(task, assignment);
     if (is_interrupted() && was_interrupted(answer_of(outcome).result)) return std::nullopt;
     run.calls = call_parts_in(calls);
-    if (const std::optional<Finding> end = unexpected_end(outcome, run.result)) {
-        const WorkerTask untapped = task_of(alone, {.options = options, .is_recorded = true});
+    if (const std::optional<Finding> first_end = unexpected_end(outcome, run.result)) {
+        const WorkerTask untapped =
+            task_of(only_scenario, {.options = options, .is_recorded = true});
         outcome = outcome_alone(untapped, assignment);
-        const std::optional<Finding> next_end = unexpected_end(outcome, run.result);
+        const std::optional<Finding> second_end = unexpected_end(outcome, run.result);
         // The adapter may crash in code that only a recorded run reaches, such as its logging. That
         // happens within a call, and is a failure like any other.
-        const bool is_ours = !next_end || next_end->servers.empty();
+        const bool is_ours = !second_end || second_end->servers.empty();
         if (is_ours) {
             run.calls.clear();
-            run.recording_error = recording_error(*end, next_end ? "the trace" : "the calls");
+            run.recording_error =
+                recording_error(*first_end, second_end ? "the trace" : "the calls");
         }
-        if (is_ours && next_end) return Bytes();
+        if (is_ours && second_end) return Bytes();
     }
-    Bytes binary = trace_of(outcome, alone, options);
+    Bytes binary = trace_of(outcome, only_scenario, options);
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
 }

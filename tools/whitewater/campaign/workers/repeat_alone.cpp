@@ -32,6 +32,9 @@ std::string outcome_of(const RunResult& result) {
 
 }  // namespace
 
+// Repeats a run that has killed its worker, and ends it just before the fatal event. `result` has
+// only the finding about the death, because the worker took the earlier ones with it. If the
+// repetition shows more, it replaces `result`. Returns the faults and features that the run had.
 scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
                                              scenarios::RunOptions options,
                                              const Assignment& assignment, RunResult& result) {
@@ -39,20 +42,24 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
     if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
     const ScenarioTask task{.options = std::move(options), .wants_ingredients = true};
-    const Outcome again =
+    const Outcome repetition =
         outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
-    ScenarioAnswer answer = answer_of(again);
-    RunResult& whole = answer.result;
-    const bool ends_earlier = whole.figures.steps != steps;
-    if (again.death || (ends_earlier && whole.findings.empty())) return {};  // not deterministic
-    if (ends_earlier || !whole.excused.empty() || whole.findings.size() > 1) {
-        whole.raft = result.raft;
-        whole.standard_error = result.standard_error;
-        result = std::move(whole);
+    ScenarioAnswer answer = answer_of(repetition);
+    RunResult& repeated = answer.result;
+    const bool ends_earlier = repeated.figures.steps != steps;
+    // A Raft that isn't deterministic may go another way, and then the repetition tells nothing.
+    if (repetition.death || (ends_earlier && repeated.findings.empty())) return {};
+    if (ends_earlier || !repeated.excused.empty() || repeated.findings.size() > 1) {
+        repeated.raft = result.raft;
+        repeated.standard_error = result.standard_error;
+        result = std::move(repeated);
     }
     return answer.ingredients;
 }
 
+// Checks that a failure doesn't depend on the seeds that its worker ran before. A Raft with a
+// global counter may fail as the fifth run of a process, and pass as the first. The seed alone
+// wouldn't reproduce that, so `result` gets a finding that says so.
 void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
                             const ScenarioTask& task, const Assignment& assignment,
                             RunResult& result) {

@@ -12,39 +12,42 @@
 
 namespace whitewater::tools {
 
-inline auto fields_of(scenarios::Finding& of) {
-    return std::tie(of.verdict, of.name, of.sentence, of.signature, of.at, of.event, of.where,
-                    of.id, of.servers, of.entries, of.events, of.operations, of.summary, of.gravity,
-                    of.old_id, of.facts, of.hint, of.subcase);
+inline auto fields_of(scenarios::Finding& finding) {
+    return std::tie(finding.verdict, finding.name, finding.sentence, finding.signature, finding.at,
+                    finding.event, finding.where, finding.id, finding.servers, finding.entries,
+                    finding.events, finding.operations, finding.summary, finding.gravity,
+                    finding.old_id, finding.facts, finding.hint, finding.subcase);
 }
 
-inline auto fields_of(scenarios::ExcusedFinding& of) {
-    return std::tie(of.finding, of.word, of.is_consequence);
+inline auto fields_of(scenarios::ExcusedFinding& excused) {
+    return std::tie(excused.finding, excused.word, excused.is_consequence);
 }
 
-inline auto fields_of(scenarios::Exemption& of) {
-    return std::tie(of.id, of.what, of.reason, of.remedy, of.under);
+inline auto fields_of(scenarios::Exemption& exemption) {
+    return std::tie(exemption.id, exemption.what, exemption.reason, exemption.remedy,
+                    exemption.under);
 }
 
-inline auto fields_of(scenarios::RunFigures& of) {
-    return std::tie(of.ended, of.steps, of.records, of.elections, of.committed, of.operations,
-                    of.answered, of.recovery, of.faults, of.linearizability, of.fault_counts,
-                    of.checked, of.asked, of.worked, of.fairness);
+inline auto fields_of(scenarios::RunFigures& figures) {
+    return std::tie(figures.ended, figures.steps, figures.records, figures.elections,
+                    figures.committed, figures.operations, figures.answered, figures.recovery,
+                    figures.faults, figures.linearizability, figures.fault_counts, figures.checked,
+                    figures.asked, figures.worked, figures.fairness);
 }
 
-inline auto fields_of(scenarios::RunResult& of) {
-    return std::tie(of.seed, of.verdict, of.findings, of.warnings, of.known, of.skipped,
-                    of.void_reason, of.fingerprint, of.figures, of.exemptions, of.advice,
-                    of.excused, of.stacks);
+inline auto fields_of(scenarios::RunResult& result) {
+    return std::tie(result.seed, result.verdict, result.findings, result.warnings, result.known,
+                    result.skipped, result.void_reason, result.fingerprint, result.figures,
+                    result.exemptions, result.advice, result.excused, result.stacks);
 }
 
-inline auto fields_of(scenarios::FailedRun& of) {
-    return std::tie(of.finding, of.pattern.symptom, of.pattern.later, of.pattern.ingredients,
-                    of.pattern.events, of.behind);
+inline auto fields_of(scenarios::FailedRun& failed) {
+    return std::tie(failed.finding, failed.pattern.symptom, failed.pattern.later,
+                    failed.pattern.ingredients, failed.pattern.events, failed.behind);
 }
 
-inline auto fields_of(scenarios::CallPart& of) {
-    return std::tie(of.kind, of.node, of.after, of.time, of.text, of.words);
+inline auto fields_of(scenarios::CallPart& part) {
+    return std::tie(part.kind, part.node, part.after, part.time, part.text, part.words);
 }
 
 inline auto fields_of(scenarios::Trial& trial) {
@@ -54,19 +57,19 @@ inline auto fields_of(scenarios::Trial& trial) {
 // Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable
 // value is written as its raw bytes.
 template <class Value>
-void write_value(Value value, Writer& to) {
+void write_value(Value value, Writer& writer) {
     if constexpr (std::is_same_v<Value, std::string>) {
-        to.blob(as_bytes(value));
+        writer.blob(as_bytes(value));
     } else if constexpr (requires { value.second; }) {
-        write_value(value.first, to);
-        write_value(value.second, to);
+        write_value(value.first, writer);
+        write_value(value.second, writer);
     } else if constexpr (std::is_trivially_copyable_v<Value>) {
-        to.raw({reinterpret_cast<const std::uint8_t*>(&value), sizeof value});
+        writer.raw({reinterpret_cast<const std::uint8_t*>(&value), sizeof value});
     } else if constexpr (requires { value.size(); }) {
-        to.u64(value.size());
-        for (auto& item : value) write_value(std::move(item), to);
+        writer.u64(value.size());
+        for (auto& item : value) write_value(std::move(item), writer);
     } else {
-        std::apply([&to](auto&... field) { (write_value(std::move(field), to), ...); },
+        std::apply([&writer](auto&... field) { (write_value(std::move(field), writer), ...); },
                    fields_of(value));
     }
 }
@@ -75,32 +78,33 @@ void write_value(Value value, Writer& to) {
 template <class... Value>
 Bytes serialized(const Value&... values) {
     Bytes bytes;
-    Writer to(bytes);
-    (write_value(values, to), ...);
+    Writer writer(bytes);
+    (write_value(values, writer), ...);
     return bytes;
 }
 
-// Reads what write_value() wrote. If something is missing, `from` is no longer ok().
+// Reads what write_value() wrote. If something is missing, `reader` is no longer ok(). A container
+// is its size and then its elements, and a struct is the fields that fields_of() lists.
 template <class Value>
-Value read_value(Reader& from) {
+Value read_value(Reader& reader) {
     Value value{};
     if constexpr (std::is_same_v<Value, std::string>) {
-        value = as_text(from.blob());
+        value = as_text(reader.blob());
     } else if constexpr (std::is_trivially_copyable_v<Value>) {
-        const ByteView bytes = from.raw(sizeof value);
+        const ByteView bytes = reader.raw(sizeof value);
         std::copy(bytes.begin(), bytes.end(), reinterpret_cast<std::uint8_t*>(&value));
     } else if constexpr (requires { typename Value::mapped_type; }) {
-        for (std::uint64_t left = from.u64(); left > 0; --left) {
-            const auto key = read_value<typename Value::key_type>(from);
-            value[key] = read_value<typename Value::mapped_type>(from);
+        for (std::uint64_t left = reader.u64(); left > 0; --left) {
+            const auto key = read_value<typename Value::key_type>(reader);
+            value[key] = read_value<typename Value::mapped_type>(reader);
         }
     } else if constexpr (requires { value.size(); }) {
-        for (std::uint64_t left = from.u64(); left > 0; --left)
-            value.insert(value.end(), read_value<typename Value::value_type>(from));
+        for (std::uint64_t left = reader.u64(); left > 0; --left)
+            value.insert(value.end(), read_value<typename Value::value_type>(reader));
     } else {
-        std::apply(
-            [&from]<class... Field>(Field&... field) { ((field = read_value<Field>(from)), ...); },
-            fields_of(value));
+        std::apply([&reader]<class... Field>(
+                       Field&... field) { ((field = read_value<Field>(reader)), ...); },
+                   fields_of(value));
     }
     return value;
 }

@@ -36,6 +36,8 @@ struct EndOfRecording {
 
 using RunFunction = RunResult (*)(const Scenario&, const RunOptions&);
 
+// Runs the scenario with `runner`. If an exception ends the run, returns a result whose finding
+// describes that, so that the worker survives and can still send the trace.
 RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunFunction runner) {
     scenarios::Finding finding;
     try {
@@ -54,6 +56,9 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
     return result;
 }
 
+// Runs one seed with `runner`, and returns the result with all that the task asks for: the trace,
+// the faults and features of a failed run, and the situations. Each of these needs a sink for the
+// events. The sinks form a chain: each new one passes the events on to the previous `recording`.
 ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
                             const Assignment& assignment) {
     sim::Trace trace;
@@ -99,29 +104,34 @@ ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
     return answer_using(scenarios::run, scenario, task, assignment);
 }
 
+// Runs `attempt`, and tells the separate failures of a failed run from their consequences. For
+// that, failures_in() repeats the run with some IDs marked as known, so that it goes on past them.
+// With SeparationScope::whole_run, the answer also has the result and trace of the last repetition.
 ScenarioAnswer run_and_separate_failures(const Attempt& attempt, const RunOptions& options,
                                          scenarios::SeparationScope reach) {
-    ScenarioAnswer first = attempt(options);
-    if (first.result.findings.empty()) return first;
-    std::optional<ScenarioAnswer> last;
+    ScenarioAnswer answer = attempt(options);
+    if (answer.result.findings.empty()) return answer;
+    std::optional<ScenarioAnswer> last_repetition;
     const auto repeat = [&](const std::set<std::string>& known, std::uint64_t events) {
-        RunOptions again = with_known_ids(options, known);
-        again.max_events = std::min(again.max_events, events);
-        last = attempt(again);
+        RunOptions repeat_options = with_known_ids(options, known);
+        repeat_options.max_events = std::min(repeat_options.max_events, events);
+        last_repetition = attempt(repeat_options);
         // We marked these IDs as known only for this repetition, so the summary must not list them.
-        std::erase_if(last->result.exemptions, [&known](const scenarios::Exemption& each) {
-            const std::string& id = each.under.empty() ? each.id : each.under;
-            return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
-        });
-        return scenarios::ObservedRun{last->result, last->ingredients};
+        std::erase_if(
+            last_repetition->result.exemptions, [&known](const scenarios::Exemption& exemption) {
+                const std::string& id = exemption.under.empty() ? exemption.id : exemption.under;
+                return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
+            });
+        return scenarios::ObservedRun{last_repetition->result, last_repetition->ingredients};
     };
-    first.failures = failures_in({first.result, first.ingredients}, repeat, reach);
-    if (last && was_interrupted(last->result)) return *last;
-    first.reran_ignoring_failures = last && reach == scenarios::SeparationScope::whole_run;
-    if (!first.reran_ignoring_failures) return first;
-    first.continued_run = std::move(last->result);
-    first.trace = std::move(last->trace);
-    return first;
+    answer.failures = failures_in({answer.result, answer.ingredients}, repeat, reach);
+    if (last_repetition && was_interrupted(last_repetition->result)) return *last_repetition;
+    answer.reran_ignoring_failures =
+        last_repetition && reach == scenarios::SeparationScope::whole_run;
+    if (!answer.reran_ignoring_failures) return answer;
+    answer.continued_run = std::move(last_repetition->result);
+    answer.trace = std::move(last_repetition->trace);
+    return answer;
 }
 
 Bytes to_bytes(const ScenarioAnswer& answer) {
@@ -140,14 +150,16 @@ WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& t
         if (!task.reach || scenario.setup.must)
             return to_bytes(simulate(scenario, task, assignment));
         const auto attempt = [&](const RunOptions& options) {
-            ScenarioTask again = task;
-            again.options = options;
-            return simulate(scenario, again, assignment);
+            ScenarioTask attempt_task = task;
+            attempt_task.options = options;
+            return simulate(scenario, attempt_task, assignment);
         };
         return to_bytes(run_and_separate_failures(attempt, task.options, *task.reach));
     };
 }
 
+// Decodes what to_bytes() wrote in the worker. A dead worker has sent nothing, so its result is
+// made from the activity that it left in shared memory.
 ScenarioAnswer answer_of(const Outcome& outcome) {
     ScenarioAnswer answer;
     if (!outcome.death.has_value()) {
@@ -191,6 +203,8 @@ Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options
     return trace_of(outcome_alone(whole, assignment), scenarios, options);
 }
 
+// Returns the recorded trace. A worker that died took its trace with it, so this records the run
+// again, and ends it just before the fatal event.
 Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
                const RunOptions& options) {
     if (!outcome.death.has_value()) return answer_of(outcome).trace;
@@ -201,8 +215,8 @@ Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
         if (cluster.world().steps() >= death.activity.steps)
             throw EndOfRecording{finding_for(death)};
     };
-    const Assignment again{outcome.scenario, outcome.seed, nullptr};
-    return answer_of(outcome_alone(task_of(scenarios, partial), again)).trace;
+    const Assignment assignment{outcome.scenario, outcome.seed, nullptr};
+    return answer_of(outcome_alone(task_of(scenarios, partial), assignment)).trace;
 }
 
 sim::Trace trace_in(const Bytes& binary) {

@@ -18,10 +18,10 @@ struct ScenarioTask {
     bool is_twice = false;                   // run each seed twice and compare the runs
     bool is_recorded = false;                // return the trace, too
     scenarios::CallTap::Listener on_call{};  // if set, it gets the calls of one recorded run
-    // Also return which faults and features a failed run had; needs !is_recorded.
+    // Also return which faults and features a failed run had. REQUIRES: !is_recorded.
     bool wants_ingredients = false;
-    std::optional<scenarios::SeparationScope>
-        reach{};  // if set, also return the run's separate failures
+    // If set, also return the run's separate failures. It says how far to look for them.
+    std::optional<scenarios::SeparationScope> reach{};
     bool counts_situations = false;
 };
 

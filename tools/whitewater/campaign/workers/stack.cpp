@@ -27,18 +27,22 @@ constexpr std::size_t interrupted_frame = 2;
 
 CrashStack* noted_stack = nullptr;
 
+// Handles a fatal signal: copies the stack to `noted_stack`, and then lets the signal end the
+// process. It leaves out Whitewater's own frames, because the crash's ID should name a function of
+// the Raft. A frame is stored as a file and an offset, which the main process turns into a name.
 void note_stack(int signal) {
     std::array<void*, CrashStack::most_frames> addresses{};
-    const auto count = static_cast<std::size_t>(::backtrace(addresses.data(), CrashStack::most_frames));
-    Dl_info own{};
-    ::dladdr(&noted_stack, &own);
+    const auto count =
+        static_cast<std::size_t>(::backtrace(addresses.data(), CrashStack::most_frames));
+    Dl_info own_program{};
+    ::dladdr(&noted_stack, &own_program);
     noted_stack->size = 0;
     for (std::size_t i = interrupted_frame; i < count; ++i) {
         // All frames but the top one hold return addresses, which may lie just past their function.
         // So look up the byte before.
         const char* code = static_cast<const char*>(addresses[i]) - (i > interrupted_frame ? 1 : 0);
         Dl_info object{};
-        if (::dladdr(code, &object) == 0 || object.dli_fbase == own.dli_fbase) continue;
+        if (::dladdr(code, &object) == 0 || object.dli_fbase == own_program.dli_fbase) continue;
         CrashStack::Frame frame{};
         std::string_view(object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
         frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
@@ -66,11 +70,13 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
     for (std::size_t i = 0; i < header.e_shnum; ++i) {
         const auto table = section(i);
         if (table.sh_type != SHT_SYMTAB && table.sh_type != SHT_DYNSYM) continue;
-        for (std::uint64_t at = 0; at < table.sh_size && file; at += sizeof(ElfW(Sym))) {
-            const auto symbol = read_at<ElfW(Sym)>(file, table.sh_offset + at);
-            if (ELF64_ST_TYPE(symbol.st_info) != STT_FUNC || offset < symbol.st_value ||
-                offset >= symbol.st_value + symbol.st_size)
-                continue;
+        for (std::uint64_t position = 0; position < table.sh_size && file;
+             position += sizeof(ElfW(Sym))) {
+            const auto symbol = read_at<ElfW(Sym)>(file, table.sh_offset + position);
+            const bool is_function = ELF64_ST_TYPE(symbol.st_info) == STT_FUNC;
+            const bool contains_offset =
+                offset >= symbol.st_value && offset < symbol.st_value + symbol.st_size;
+            if (!is_function || !contains_offset) continue;
             std::string name;
             file.seekg(
                 static_cast<std::streamoff>(section(table.sh_link).sh_offset + symbol.st_name));
@@ -84,14 +90,15 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
 // Returns the demangled name of a function, without what changes from build to build: a suffix such
 // as ".cold", and Rust's hash.
 std::string function_of(std::string symbol) {
-    if (const std::size_t hash = symbol.rfind("17h");
-        hash != std::string::npos && symbol.size() == hash + 20)
-        symbol.replace(hash, 20, "E");
+    constexpr std::size_t hash_length = 20;  // "17h", 16 hexadecimal digits, and the closing "E"
+    const std::size_t hash = symbol.rfind("17h");
+    if (hash != std::string::npos && symbol.size() == hash + hash_length)
+        symbol.replace(hash, hash_length, "E");
     symbol = symbol.substr(0, symbol.find('.'));
     if (!symbol.starts_with("_Z")) return symbol;
-    const std::unique_ptr<char, void (*)(void*)> plain(
+    const std::unique_ptr<char, void (*)(void*)> demangled(
         abi::__cxa_demangle(symbol.c_str(), nullptr, nullptr, nullptr), std::free);
-    return plain == nullptr ? symbol : scenarios::function_in(plain.get());
+    return demangled == nullptr ? symbol : scenarios::function_in(demangled.get());
 }
 
 // In Rust's newer mangling, the first crate follows its hash: "_RNvNtCsgEmfK2I1SDS_3std7process".
@@ -110,13 +117,15 @@ void prepare_stack_walks() {
     ::backtrace(&top, 1);
 }
 
+// Installs note_stack() for each fatal signal that has no handler yet. The handler runs only once,
+// and on a stack of its own, so that it also works after a stack overflow.
 void note_stack_at_crash(CrashStack& stack) {
-    static std::array<char, 65'536> room;  // for the handler, because the stack may be full
+    static std::array<char, 65'536> handler_memory;
     noted_stack = &stack;
-    stack_t other{};
-    other.ss_sp = room.data();
-    other.ss_size = room.size();
-    ::sigaltstack(&other, nullptr);
+    stack_t handler_stack{};
+    handler_stack.ss_sp = handler_memory.data();
+    handler_stack.ss_size = handler_memory.size();
+    ::sigaltstack(&handler_stack, nullptr);
     for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) {
         struct sigaction action {};
         if (::sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) continue;
@@ -126,6 +135,8 @@ void note_stack_at_crash(CrashStack& stack) {
     }
 }
 
+// Names the functions in which a worker has crashed, from the top. It skips the language's runtime,
+// and stops at the first function that isn't a helper for assertions, since that one is to blame.
 std::vector<std::string> top_frames(const CrashStack& stack) {
     std::vector<std::string> frames;
     for (const auto& [path, offset] : std::span(stack.frames).first(stack.size)) {

@@ -8,8 +8,8 @@
 
 namespace whitewater::tools {
 
-// The frames in shared objects, from the top. They name their files, because the main process may
-// not have loaded what the worker has.
+// The stack frames that lie in shared objects, from the top. Each names its file, because the main
+// process may not have loaded the objects that the worker has.
 struct CrashStack {
     static constexpr std::size_t most_frames = 48;
     struct Frame {

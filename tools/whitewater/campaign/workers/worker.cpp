@@ -28,28 +28,30 @@ namespace whitewater::tools {
 
 namespace {
 
-// An answer begins with the number of its batch of seeds, and the sizes of its result and output.
-constexpr std::size_t answer_header_bytes = 24;
+// An answer begins with three numbers: that of its batch of seeds, the size of its result, and the
+// size of its output.
+constexpr std::size_t number_bytes = sizeof(std::uint64_t);
+constexpr std::size_t answer_header_bytes = 3 * number_bytes;
 
 [[noreturn]] void fail(const char* what) {
     throw std::system_error(errno, std::generic_category(), what);
 }
 
 // Writes everything, or ends the process if the main process is gone.
-void write_all(int to, ByteView bytes) {
+void write_all(int socket, ByteView bytes) {
     while (!bytes.empty()) {
-        const ssize_t written = ::write(to, bytes.data(), bytes.size());
+        const ssize_t written = ::write(socket, bytes.data(), bytes.size());
         if (written < 0 && errno == EINTR) continue;
         if (written <= 0) ::_exit(1);
         bytes = bytes.subspan(static_cast<std::size_t>(written));
     }
 }
 
-// Waits for that many bytes, or ends the process if the main process is gone.
-Bytes read_exactly(int from, std::size_t size) {
+// Waits for `size` bytes, or ends the process if the main process is gone.
+Bytes read_exactly(int socket, std::size_t size) {
     Bytes bytes(size);
     for (std::size_t done = 0; done < size;) {
-        const ssize_t count = ::read(from, bytes.data() + done, size - done);
+        const ssize_t count = ::read(socket, bytes.data() + done, size - done);
         if (count < 0 && errno == EINTR) continue;
         if (count <= 0) ::_exit(1);
         done += static_cast<std::size_t>(count);
@@ -66,9 +68,9 @@ Bytes answer_or_abort(const WorkerTask& task, const Assignment& assignment) noex
 // Returns how many bytes to keep from each end of a run's output. A shared object gets more,
 // because people debug it by printing. A program's log is only stored with a failure.
 std::int64_t output_to_keep(const Activity& activity) {
-    return activity.program == Activity::Program::none
-               ? programs::CapturedOutput::bytes_kept_at_each_end
-               : 64 << 10;
+    constexpr std::int64_t bytes_of_program_log = 64 << 10;
+    if (activity.program != Activity::Program::none) return bytes_of_program_log;
+    return programs::CapturedOutput::bytes_kept_at_each_end;
 }
 
 }  // namespace
@@ -84,6 +86,9 @@ struct Worker::SharedState {
     std::atomic<std::uint64_t> begun_order = 1;  // the batch being run; 0 after a planned exit
 };
 
+// Forks the worker, which never returns from here. The two processes get a socket for orders and
+// answers, and shared memory, where the main process can read what the worker was doing even after
+// a crash. The main process's end of the socket doesn't block, because it serves many workers.
 Worker::Worker(const WorkerTask& task) {
     std::array<int, 2> ends{};
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
@@ -104,12 +109,12 @@ Worker::Worker(const WorkerTask& task) {
         socket_ = ends[1];
         work(task);
     }
-    const int problem = errno;
+    const int start_error = errno;
     ::close(ends[1]);
     if (process_ < 0) {
         ::close(ends[0]);
         if (memory != MAP_FAILED) ::munmap(memory, sizeof(SharedState));
-        errno = problem;
+        errno = start_error;
         fail("cannot start a worker");
     }
     socket_ = ends[0];
@@ -126,6 +131,8 @@ Worker::~Worker() {
     ::munmap(shared_, sizeof(SharedState));
 }
 
+// Prepares the forked process, and then runs each order that arrives on the socket. An order is its
+// size and then its bytes.
 void Worker::work(const WorkerTask& task) {
     // These signals may reach all processes at once, for example from a terminal or from
     // timeout(1). Only the main process decides what to do.
@@ -141,28 +148,31 @@ void Worker::work(const WorkerTask& task) {
     keep_memory_between_runs();
     share_activity(shared_->activity);
     while (true) {
-        const std::uint64_t size = load_le64(read_exactly(socket_, 8).data());
+        const std::uint64_t size = load_le64(read_exactly(socket_, number_bytes).data());
         run_order(read_exactly(socket_, size), task);
     }
 }
 
+// Runs in the worker: calls the task for each seed of an order that assign() has encoded, and sends
+// each answer at once, so a crash loses only the current seed. Returns early if the main process
+// cancels the order.
 void Worker::run_order(ByteView order, const WorkerTask& task) {
-    Reader from(order);
-    const std::uint64_t number = shared_->begun_order = from.u64();
-    const SeedRange seeds{from.u64(), from.u64(), from.u64()};
-    const auto is_wanted = [&] { return shared_->wanted_order == number; };
+    Reader reader(order);
+    const std::uint64_t order_number = shared_->begun_order = reader.u64();
+    const SeedRange seeds{reader.u64(), reader.u64(), reader.u64()};
+    const auto is_wanted = [&] { return shared_->wanted_order == order_number; };
     Assignment assignment{seeds.scenario, seeds.first,
                           [&] { return shared_->should_stop || !is_wanted(); }};
     for (; is_wanted(); ++assignment.seed) {
-        if (!from.at_end()) assignment.input = from.blob();
+        if (!reader.at_end()) assignment.input = reader.blob();
         const Bytes answer = answer_or_abort(task, assignment);
         std::fflush(nullptr);
         const std::string output = output_.take(output_to_keep(shared_->activity));
-        std::array<std::uint8_t, answer_header_bytes> head{};
-        store_le<std::uint64_t>(number, head.data());
-        store_le<std::uint64_t>(answer.size(), head.data() + 8);
-        store_le<std::uint64_t>(output.size(), head.data() + 16);
-        write_all(socket_, head);
+        std::array<std::uint8_t, answer_header_bytes> header{};
+        store_le<std::uint64_t>(order_number, header.data());
+        store_le<std::uint64_t>(answer.size(), header.data() + number_bytes);
+        store_le<std::uint64_t>(output.size(), header.data() + 2 * number_bytes);
+        write_all(socket_, header);
         write_all(socket_, answer);
         write_all(socket_, as_bytes(output));
         // Exit if the adapter's program has ended. If it ran in our memory, only that frees its
@@ -177,12 +187,12 @@ void Worker::run_order(ByteView order, const WorkerTask& task) {
 
 void Worker::assign(const Order& order) {
     Bytes fields;
-    Writer to(fields);
-    to.u64(shared_->wanted_order);
-    to.u64(order.seeds.scenario);
-    to.u64(order.seeds.first);
-    to.u64(order.seeds.last);
-    for (const Bytes& input : order.inputs) to.blob(input);
+    Writer writer(fields);
+    writer.u64(shared_->wanted_order);
+    writer.u64(order.seeds.scenario);
+    writer.u64(order.seeds.first);
+    writer.u64(order.seeds.last);
+    for (const Bytes& input : order.inputs) writer.blob(input);
     Writer queue(unsent_);
     queue.u64(fields.size());
     queue.raw(fields);
@@ -211,6 +221,9 @@ pollfd Worker::news() const {
     return {socket_, static_cast<short>(unsent_.empty() ? POLLIN : POLLIN | POLLOUT), 0};
 }
 
+// Reads what the worker has sent, without waiting, and returns the complete answers. The beginning
+// of a further answer stays in `received_`. Answers to a canceled order are dropped, because the
+// worker may have sent them before it noticed.
 std::vector<Worker::Answer> Worker::receive() {
     send_orders();
     std::array<std::uint8_t, 65'536> part;
@@ -219,20 +232,22 @@ std::vector<Worker::Answer> Worker::receive() {
         if (size > 0) received_.insert(received_.end(), part.begin(), part.begin() + size);
 
     std::vector<Answer> answers;
-    std::size_t at = 0;
-    while (received_.size() - at >= answer_header_bytes) {
-        const std::uint64_t order = load_le64(received_.data() + at);
-        const std::uint64_t length = load_le64(received_.data() + at + 8);
-        const std::uint64_t printed = load_le64(received_.data() + at + 16);
-        const ByteView rest = ByteView(received_).subspan(at + answer_header_bytes);
-        if (rest.size() < length + printed) break;
-        const ByteView bytes = rest.first(length);
-        if (order == shared_->wanted_order)
-            answers.push_back({{bytes.begin(), bytes.end()},
-                               std::string(as_text(rest.subspan(length, printed)))});
-        at += answer_header_bytes + length + printed;
+    std::size_t consumed = 0;
+    while (received_.size() - consumed >= answer_header_bytes) {
+        const std::uint8_t* const header = received_.data() + consumed;
+        const std::uint64_t order_number = load_le64(header);
+        const std::uint64_t result_size = load_le64(header + number_bytes);
+        const std::uint64_t output_size = load_le64(header + 2 * number_bytes);
+        const ByteView body = ByteView(received_).subspan(consumed + answer_header_bytes);
+        if (body.size() < result_size + output_size) break;
+        if (order_number == shared_->wanted_order) {
+            const ByteView result = body.first(result_size);
+            const ByteView output = body.subspan(result_size, output_size);
+            answers.push_back({{result.begin(), result.end()}, std::string(as_text(output))});
+        }
+        consumed += answer_header_bytes + result_size + output_size;
     }
-    received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(at));
+    received_.erase(received_.begin(), received_.begin() + static_cast<std::ptrdiff_t>(consumed));
     return answers;
 }
 
@@ -277,23 +292,27 @@ std::chrono::nanoseconds Worker::cpu_time() const {
     return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
 }
 
-// Sleep is summed over all calls that find the worker and its programs asleep. So an endless loop
-// that wakes now and then also counts as sleeping.
+// Returns why the worker should be killed, if one event has exceeded a limit. The limits count
+// processor time and sleep, and not the time on the clock, so a busy machine doesn't look like a
+// hang. Sleep is summed over all calls that find the worker and its programs asleep. So an endless
+// loop that wakes now and then also counts as sleeping.
 std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     using std::chrono::milliseconds;
     // Count at most this much for one call. After Ctrl-Z, the worker was probably stopped, too, and
     // not asleep.
     constexpr milliseconds longest_interval(250);
+    constexpr milliseconds shortest_interval(90);  // a little less than the pool waits for news
     const Clock::time_point now = Clock::now();
     const auto since_check = std::chrono::duration_cast<milliseconds>(now - last_check_);
-    if (since_check < milliseconds(90)) return std::nullopt;
+    if (since_check < shortest_interval) return std::nullopt;
     last_check_ = now;
     output_.trim();
 
     // The worker changes these while we read them.
     const volatile Activity& activity = shared_->activity;
     const Position position{activity.seed, activity.steps};
-    if (std::exchange(position_, position) != position || !activity.is_simulating ||
+    const bool has_progressed = std::exchange(position_, position) != position;
+    if (has_progressed || !activity.is_simulating ||
         activity.program == Activity::Program::starting) {
         cpu_at_step_ = cpu_time();
         programs_cpu_at_step_.reset();

@@ -51,7 +51,8 @@ int depth_change_by(char c) {
 }
 
 // Writes the lines that aren't blank, and returns their numbers.
-std::vector<std::uint64_t> write_filled_lines(const Words& code, const fs::path& file) {
+std::vector<std::uint64_t> write_filled_lines(const std::vector<std::string>& code,
+                                              const fs::path& file) {
     std::string text;
     std::vector<std::uint64_t> numbers;
     for (std::size_t i = 0; i < code.size(); ++i) {
@@ -63,6 +64,8 @@ std::vector<std::uint64_t> write_filled_lines(const Words& code, const fs::path&
     return numbers;
 }
 
+// Notes that the change has removed code between the lines `before` and `after`. To tell whether a
+// run came by there, it chooses the neighbor that is in the same block.
 void add_gap(std::uint64_t before, std::uint64_t after, ChangedFile& file) {
     const std::string& next = file.code[after - 1];
     const bool ends_block = next[next.find_first_not_of(" \t")] == '}';
@@ -81,7 +84,10 @@ std::string text_before_move(const fs::path& path, const std::map<fs::path, std:
     return {};
 }
 
-void mark_changed_lines(const Words& old_code, const fs::path& scratch, ChangedFile& file) {
+// Fills in which lines of `file` are new, and where lines were removed, by running diff(1) in the
+// folder `scratch`. Blank lines and white space don't count.
+void mark_changed_lines(const std::vector<std::string>& old_code, const fs::path& scratch,
+                        ChangedFile& file) {
     write_filled_lines(old_code, scratch / "old");
     const std::vector<std::uint64_t> numbers = write_filled_lines(file.code, scratch / "new");
     const auto output = command_output_in(scratch, "{ diff -a -w -U0 old new; test $? -le 1; }");
@@ -108,7 +114,7 @@ bool is_defined_in(const ChangedFile& file, const CoveredFunction& function) {
 }
 
 // Returns the number of the line that closes the function which begins in the line `first`.
-std::uint64_t last_line_of_function(const Words& code, std::uint64_t first) {
+std::uint64_t last_line_of_function(const std::vector<std::string>& code, std::uint64_t first) {
     int depth = 0;
     for (std::uint64_t number = first; number < code.size(); ++number) {
         const std::string& line = code[number - 1];
@@ -131,7 +137,7 @@ bool touches(const ChangedFile& file, const CoveredFunction& function) {
 
 }  // namespace
 
-Words code_lines_of(std::string_view text) {
+std::vector<std::string> code_lines_of(std::string_view text) {
     std::string code;
     while (!text.empty()) {
         const std::size_t comment = length_of_comment(text);
@@ -145,6 +151,9 @@ Words code_lines_of(std::string_view text) {
     return split_at_each(code, '\n');
 }
 
+// Returns the sources whose code differs between the two versions, with the changed lines. Comments
+// and white space don't count. A file that has moved is compared with its old self, so that not all
+// of its lines look new.
 std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
                                        const fs::path& scratch) {
     std::map<fs::path, std::string> removed;

@@ -14,9 +14,9 @@
 namespace whitewater::tools {
 
 struct ChangedFile {
-    std::string path;      // from the top of the repository
-    std::string language;  // "go", "rust", or "c", which includes C++
-    Words code;            // as code_lines_of() returns it
+    std::string path;               // from the top of the repository
+    std::string language;           // "go", "rust", or "c", which includes C++
+    std::vector<std::string> code;  // as code_lines_of() returns it
     // The numbers of the lines that are new, and of those that follow removed ones.
     std::set<std::uint64_t> new_lines{};
     std::set<std::uint64_t> lines_after_gaps{};
@@ -36,6 +36,6 @@ std::vector<CoveredFunction> changed_functions(const std::vector<ChangedFile>& f
 
 // Returns the lines of a source in Go, Rust, C, or C++, without its comments. A bracket in a
 // literal becomes '?', so that the remaining ones are balanced.
-Words code_lines_of(std::string_view text);
+std::vector<std::string> code_lines_of(std::string_view text);
 
 }  // namespace whitewater::tools

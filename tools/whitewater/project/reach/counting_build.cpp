@@ -18,7 +18,8 @@ namespace {
 
 Result<CountingBuild> build_library_for_counting(const SimulationOptions& options) {
     const scenarios::RaftSource& source = options.guest->source();
-    const BuildRequest request{source.version, source.checkout, true};
+    const BuildRequest request{
+        .version = source.version, .checkout = source.checkout, .has_coverage = true};
     const Result<std::shared_ptr<Guest>> guest = Guest::build(source.file, request, options.terms);
     if (!guest) return guest.errors();
     return CountingBuild{guest.value(), *guest.value()->built()};
@@ -32,7 +33,8 @@ std::string language_of_adapter(const Guest& guest) {
                                                                                           : "c";
 }
 
-// shell_word() writes a line break in a form that Debian's sh doesn't know.
+// Quotes a script for the shell. shell_word() won't do, because it writes a line break in a form
+// that Debian's sh doesn't know.
 std::string quoted_script(const std::string& script) {
     std::string word = "'";
     for (const char c : script) word += c == '\'' ? R"('\'')" : std::string(1, c);
@@ -41,6 +43,10 @@ std::string quoted_script(const std::string& script) {
 
 }  // namespace
 
+// Builds the changed Raft once more, so that it counts the statements that it executes. A library's
+// builder can do that itself. Otherwise the project's `build` runs in a copy of the project, with
+// compilers that add counters, so the user's own build stays as it is. An error says why the
+// changed code can't be counted.
 Result<CountingBuild> build_for_counting(const TestPlan& plan,
                                          const std::vector<ChangedFile>& files) {
     const Guest& tested = *plan.options.guest;

@@ -50,8 +50,10 @@ std::vector<scenarios::RunOfChange> sample_of(const std::vector<scenarios::RunOf
     return sample;
 }
 
-// Reading the counters takes about a second, and a few runs reach most changes. So each step has
-// four times the runs of the one before.
+// Repeats a sample of the test's runs with the counting build, and returns the changed functions
+// and lines that none has reached. It stops once all are reached. Reading the counters takes about
+// a second, and a few runs reach most changes. So each step has four times the runs of the one
+// before.
 Result<ChangeCoverage> count_reached(const CountingBuild& build,
                                      const std::vector<ChangedFile>& files, TestRuns& test,
                                      const fs::path& counters) {
@@ -61,7 +63,8 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
         test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");
     });
     version.count_statements_in(counters);
-    for (std::size_t step = 20; coverage.runs < runs.size(); step *= 4) {
+    constexpr std::size_t runs_of_first_step = 20;
+    for (std::size_t step = runs_of_first_step; coverage.runs < runs.size(); step *= 4) {
         std::vector<scenarios::Trial> trials;
         for (std::size_t i = coverage.runs; i < runs.size() && trials.size() < step; ++i)
             trials.push_back(whole_trial_of(runs[i]));
@@ -69,9 +72,10 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
             return about("", "the test was interrupted");
         coverage.runs += trials.size();
         if (fs::is_empty(counters)) return about("", "no run has saved its counters");
-        const Result<std::vector<CoveredFunction>> all = read_coverage(build.adapter, counters);
-        if (!all) return all.errors();
-        const std::vector<CoveredFunction> changed = changed_functions(files, all.value());
+        const Result<std::vector<CoveredFunction>> functions =
+            read_coverage(build.adapter, counters);
+        if (!functions) return functions.errors();
+        const std::vector<CoveredFunction> changed = changed_functions(files, functions.value());
         coverage.changed = changed.size();
         coverage.unreached.clear();
         for (const CoveredFunction& function : changed) {
@@ -94,6 +98,8 @@ std::string name_with_lines(const UnreachedFunction& function) {
     return fmt::format("{} ({} lines from {})", function.name, lines.size(), *lines.begin());
 }
 
+// Adds notes on which changed functions no run has reached, by file, because the test says nothing
+// about those. The wording admits it if only a sample of the runs was counted, or crashes were not.
 void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
     constexpr std::size_t room_for_names = 300;
     digest.unreached = coverage.unreached;
@@ -109,14 +115,14 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
     std::string subject = "no run";
     if (coverage.lacks_crashes) subject += " without a crash";
     if (coverage.runs < digest.runs) subject += fmt::format(" in a sample of {}", coverage.runs);
-    Words parts;
+    std::vector<std::string> parts;
     if (coverage.uncalled() > 0) parts.push_back(std::to_string(coverage.uncalled()));
     if (const std::size_t partly = coverage.unreached.size() - coverage.uncalled(); partly > 0)
         parts.push_back(fmt::format("some changed lines in {}", partly));
     digest.notes.push_back(
         fmt::format("of {}, {} reached {}; the adapter may need an option or a call for:", changed,
                     subject, fmt::join(parts, ", or ")));
-    std::map<std::string, Words> names_by_file;
+    std::map<std::string, std::vector<std::string>> names_by_file;
     for (const UnreachedFunction& function : coverage.unreached)
         names_by_file[function.file].push_back(name_with_lines(function));
     for (const auto& [file, names] : names_by_file)
@@ -124,7 +130,8 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
             fmt::format("  {}: {}", file, abbreviated_list(names, room_for_names)));
 }
 
-// Returns why it couldn't, or an empty string.
+// Finds the changed code that no run has reached, and adds it to the digest. Returns why it
+// couldn't, or an empty string. It replaces the folder `scratch`.
 std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scratch,
                        Digest& digest) {
     const fs::path counters = scratch / "counters";
@@ -142,6 +149,8 @@ std::string try_to_add(const TestPlan& plan, TestRuns& runs, const fs::path& scr
 
 }  // namespace
 
+// Adds to the summary which changed functions the test's runs never reached. That is only a hint,
+// so any obstacle becomes a note, and never fails the test.
 void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignFolder& folder,
                            Digest& digest) {
     if (!plan.base.sources || digest.runs == 0 || plan.options.is_interrupted()) return;

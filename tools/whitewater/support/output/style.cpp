@@ -81,11 +81,11 @@ std::string with_part_painted(std::string_view line, std::size_t begin, std::siz
 }
 
 std::string painted_start(std::string_view line, const LineStart& start) {
-    const std::size_t behind = start.indent + start.words.find_last_not_of(' ') + 1;
-    const std::size_t end = start.extent == StyledPart::words          ? behind
-                            : start.extent == StyledPart::second_colon ? line.find(':', behind)
-                            : start.extent == StyledPart::parenthesis  ? line.find(" (")
-                                                                       : line.size();
+    const std::size_t end_of_words = start.indent + start.words.find_last_not_of(' ') + 1;
+    std::size_t end = line.size();
+    if (start.extent == StyledPart::words) end = end_of_words;
+    if (start.extent == StyledPart::second_colon) end = line.find(':', end_of_words);
+    if (start.extent == StyledPart::parenthesis) end = line.find(" (");
     return (start.extent == StyledPart::heading ? "\n" : "") +
            with_part_painted(line, start.indent, end, start.style);
 }
@@ -107,11 +107,14 @@ bool has_colors(int descriptor) {
 }
 
 std::string painted(std::string_view text, Style style) {
+    // In the order of Style.
     constexpr std::array codes = {"", "1;31", "1;32", "35", "1", "2", "36"};
     if (style == Style::plain || text.empty()) return std::string(text);
     return fmt::format("\033[{}m{}\033[0m", codes[static_cast<std::size_t>(style)], text);
 }
 
+// Colors a line of output by how it begins, so the code that prints needs no styles. Besides the
+// table, it knows the heading of an explanation's step, a line of carets, and "seed 7 fails: ID".
 std::string highlighted(std::string_view line) {
     const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
     const std::string_view words = line.substr(indent);

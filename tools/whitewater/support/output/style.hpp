@@ -7,8 +7,8 @@
 
 namespace whitewater::tools {
 
-// These use the terminal's own palette. Yellow and blue are left out, because the one is hard to
-// read on white and the other on black.
+// The styles use the terminal's own palette. Yellow and blue are left out, because yellow is hard
+// to read on white, and blue on black.
 enum class Style : std::uint8_t { plain, bad, good, warning, strong, faint, command };
 
 // Returns true if the descriptor is a terminal that understands escape codes.
