@@ -121,15 +121,24 @@ test('the logs borrow no symbol from leaders, heartbeats, or snapshots', async (
   assert.equal(await page.textContent('#watch .w-marks'), 'n1’s ┛ match and ↑ next index');
 });
 
-test('a lesson has the legend, in which no two meanings look the same', async (context) => {
-  const page = await project(context, 'lesson=snapshots');
+async function expectLegend(page, meanings) {
   await page.keyboard.press('?');
   const rows = await page.locator('#help-legend li:visible').evaluateAll((items) =>
     items.map((item) => ({
       meaning: item.lastChild.textContent,
       look: item.querySelector('canvas')?.toDataURL() ?? item.firstChild.innerHTML,
     })));
-  for (const wanted of ['candidate', 'learner', 'snapshot', 'lost', 'match index', 'violation'])
+  for (const wanted of meanings)
     assert.ok(rows.some(({ meaning }) => meaning === wanted), wanted);
   assert.equal(new Set(rows.map(({ look }) => look)).size, rows.length);
+}
+
+test('a lesson has the legend, in which no two meanings look the same', async (context) => {
+  await expectLegend(await project(context, 'lesson=snapshots'),
+    ['candidate', 'learner', 'snapshot', 'lost', 'match index', 'violation']);
+});
+
+test('Investigate adds the marks of its diagram to the legend', async (context) => {
+  await expectLegend(await project(context, 'run=healthy&view=investigate'),
+    ['snapshot', 'repair', 'commit', 'served read', 'truncated log', 'disk sync']);
 });

@@ -1,11 +1,13 @@
 // Draws the space-time diagram of the current window: roles, terms, messages, and marks.
 import { LabelSpace } from '../drawing/geometry.js';
+import { commitMark, readMark, syncMark, truncationMark } from '../drawing/lane_marks.js';
 import type { Pen } from '../drawing/pen.js';
 import { bolt, cross, crown, messageShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
 import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Seq } from '../engine/trace.js';
+import { drawIcon } from '../panels/icons.js';
 import { type Hit, type Picture, point } from './drawing.js';
 import { type Layout, type Lane } from './lanes.js';
 import type { Layer, Model } from './model.js';
@@ -302,15 +304,11 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
   const by: Record<string, (seq: Seq) => void> = {
     vote: (seq) => events.peer[seq] !== 0 && at(seq, (x, { y }) =>
       messageShape(pen, { sort: 'vote' }, x, y, 8, theme.message.vote, theme.paper)),
-    commit: (seq) => at(seq, (x, { y }) => {
-      pen.circle(x, y, 3.6, { fill: theme.paper, stroke: theme.commit, width: 1.6 });
-      pen.circle(x, y, 1.5, { fill: theme.commit });
-    }),
+    commit: (seq) => at(seq, (x, { y }) => commitMark(pen, theme, { x, y })),
     crash: (seq) => at(seq, (x, { y }) => bolt(pen, { x, y }, 9, theme.fault)),
-    recovered: (seq) => at(seq, (x, { y }) =>
-      pen.poly([x - 4, y - 5, x + 5, y, x - 4, y + 5], { fill: theme.ink })),
+    recovered: (seq) => at(seq, (x, { y }) => drawIcon(pen, theme, 'heal', { x, y })),
     truncate: (seq) => at(seq, (x, { y }) => {
-      pen.rect(x - 1, y - 9, 2, 18, { fill: theme.violation });
+      truncationMark(pen, theme, { x, y });
       label(x + 4, y, `✂ from ${events.a[seq]}`);
     }),
     disk_lost: (seq) => at(seq, (x, { y }) => {
@@ -322,16 +320,13 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
       pen.rect(x - 3, y - 6, 2, 12, { fill: theme.ink });
       pen.rect(x + 1, y - 6, 2, 12, { fill: theme.ink });
     }),
-    read_served: (seq) => at(seq, (x, { y }) =>
-      pen.circle(x, y, 3.4, { fill: theme.paper, stroke: theme.message.client, width: 1.6 })),
+    read_served: (seq) => at(seq, (x, { y }) => readMark(pen, theme, { x, y })),
   };
   if (!view.hidden.includes('disk')) {
     const under = (lane: Lane) => lane.y + Math.min(lane.height / 2 - 5, 16);
     by.sync_done = (seq) => at(seq, (x, lane) => {
       const begun = layout.x(axis.position(events.cause[seq]));
-      pen.rect(begun, under(lane), Math.max(1.5, x - begun), 2.5,
-        { fill: theme.quiet, alpha: 0.55, radius: 1 });
-      pen.rect(x - 1, under(lane) - 2.5, 2, 7, { fill: theme.quiet });
+      syncMark(pen, theme, begun, { x, y: under(lane) });
     });
     by.file_synced = by.sync_done;
   }

@@ -1,4 +1,5 @@
 // Draws what acts on the cluster from outside: the scenario's steps and the clients.
+import { commitMark } from '../drawing/lane_marks.js';
 import { commitOf } from '../engine/evidence.js';
 import type { Operation } from '../engine/operations.js';
 import { countUpTo } from '../engine/rows.js';
@@ -101,7 +102,7 @@ function drawOperation(picture: Picture, operation: Operation): void {
   if (took && took >= operation.invoke && x2 - x1 > 14) {
     const x = layout.x(axis.position(took));
     const y = top + height;
-    pen.poly([x - 4, y + 3, x, y - 4, x + 4, y + 3], { fill: theme.commit });
+    commitMark(pen, theme, { x, y });
     point(picture, took, x, y);
   }
 }

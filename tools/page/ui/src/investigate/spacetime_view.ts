@@ -11,6 +11,7 @@ import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { eventText } from '../engine/words.js';
+import { drawIcon } from '../panels/icons.js';
 import type { Hit } from './drawing.js';
 import { type Layout, layOut } from './lanes.js';
 import type { Model } from './model.js';
@@ -62,7 +63,7 @@ export class SpaceTimeView {
     for (const note of model.view.notes) {
       const at = layout.x(model.axis.position(note.seq));
       if (at < layout.left) continue;
-      pen.poly([at, 20, at + 9, 24, at, 28], { fill: theme.accent });
+      drawIcon(pen, theme, 'note', { x: at + 3, y: 25 });
       pen.line(at, 20, at, layout.bottom, { stroke: theme.accent, width: 1, dash: [2, 3] });
     }
     this.drawCurrentEvent(pen, theme);

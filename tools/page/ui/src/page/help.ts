@@ -27,7 +27,7 @@ export function openHelp(view: ViewName, scenario: string, theme: Theme, keys = 
   const dialog = byId('help-dialog') as HTMLDialogElement;
   for (const part of dialog.querySelectorAll<HTMLElement>('[data-only]'))
     part.hidden = part.dataset.only !== view;
-  byId('help-legend').replaceChildren(...fullLegend(theme));
+  byId('help-legend').replaceChildren(...fullLegend(view, theme));
   byId('help-keys').replaceChildren(...keys.map(([pressed, effect]) => h('div', {},
     h('dt', {}, ...pressed.split(' ').map((key) => h('kbd', {}, key))), h('dd', {}, effect))));
   byId('help-scenario').textContent = escapeUnsafeLines(scenario);

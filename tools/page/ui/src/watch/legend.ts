@@ -1,9 +1,9 @@
-// Explains the symbols of Watch: the common ones beside the stage, and all of them in the help.
+// Explains the symbols: the common ones beside Watch's stage, and all of them in the help.
 import { h } from '../drawing/dom.js';
 import { CanvasPen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
 import type { Run } from '../engine/run.js';
-import { type Drawing, type Sample, sampleSize, symbols } from './symbols.js';
+import { diagramSymbols, type Drawing, type Sample, sampleSize, symbols } from './symbols.js';
 
 const item = (symbol: string, name = symbol) =>
   h('li', {}, h('span', { class: `w-symbol ${symbol}`, 'aria-hidden': 'true' }), name);
@@ -14,9 +14,10 @@ export function legendItems({ hidesLog }: Run): HTMLElement[] {
     : items('entry', 'heartbeat', 'vote', 'client', 'reply', 'refusal', 'timeout');
 }
 
-// Returns a heading and a list for each group of symbols.
-export function fullLegend(theme: Theme): HTMLElement[] {
-  return Object.entries(symbols).map(([title, samples]) => {
+// Returns a heading and a list for each group of symbols that a view has.
+export function fullLegend(view: 'watch' | 'investigate', theme: Theme): HTMLElement[] {
+  const groups = view === 'watch' ? symbols : { 'The diagram': diagramSymbols, ...symbols };
+  return Object.entries(groups).map(([title, samples]) => {
     const rows = Object.entries(samples).map(([meaning, sample]) =>
       h('li', {}, sampleElement(sample, theme), meaning));
     return h('div', {}, h('h3', {}, title), h('ul', {}, ...rows));

@@ -1,4 +1,5 @@
-// Lists the symbols of Watch with their meanings. The stage's own functions draw the samples.
+// Lists the symbols of both views with their meanings. The views' own functions draw the samples.
+import { commitMark, readMark, syncMark, truncationMark } from '../drawing/lane_marks.js';
 import type { Pen } from '../drawing/pen.js';
 import { cross, messageShape, roleShape } from '../drawing/shapes.js';
 import { termColor, type Theme } from '../drawing/theme.js';
@@ -81,4 +82,13 @@ export const symbols: Record<string, Record<string, Sample>> = {
     violation: icon('violation'),
     'other event': icon('event'),
   },
+};
+
+// The further symbols that only Investigate has.
+export const diagramSymbols: Record<string, Sample> = {
+  commit: (pen, theme) => commitMark(pen, theme, circle),
+  'served read': (pen, theme) => readMark(pen, theme, circle),
+  'truncated log': (pen, theme) => truncationMark(pen, theme, circle),
+  'disk sync': (pen, theme) => syncMark(pen, theme, 8, { x: 28, y: middle }),
+  'your note': icon('note'),
 };
