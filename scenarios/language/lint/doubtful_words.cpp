@@ -39,6 +39,17 @@ bool is_plural(const Selector& selector) {
                                        first.pick == Pick::voters || first.count > 1);
 }
 
+// Returns the role that a selector demands of its servers, as "followers" does, or nullopt.
+std::optional<Role> role_selected_by(const Selector& selector) {
+    if (selector.items.size() != 1) return std::nullopt;
+    const SelectorItem& item = selector.items.front();
+    if (item.pick == Pick::leader || item.pick == Pick::leader_among) return Role::leader;
+    if (item.pick == Pick::follower || item.pick == Pick::followers) return Role::follower;
+    const bool picks_from_argument = item.pick == Pick::any_of || item.pick == Pick::some_of;
+    if (!picks_from_argument || item.argument.empty()) return std::nullopt;
+    return role_selected_by(item.argument.front());
+}
+
 class WordsCheck {
   public:
     explicit WordsCheck(const Scenario& scenario) : scenario_(scenario) {}
@@ -89,14 +100,14 @@ class WordsCheck {
             warn(end, "this comment has a control character, which can hide text; delete it");
     }
 
-    // Returns the text of the line at `at`, or "" if a program built this part.
-    std::string_view text_at(const Spot& at) const {
-        const auto index = static_cast<std::size_t>(at.line) - 1;
+    // Returns the text of the line at `place`, or "" if a program built this part.
+    std::string_view text_at(const Spot& place) const {
+        const auto index = static_cast<std::size_t>(place.line) - 1;
         return index < scenario_.source.lines.size() ? scenario_.source.lines[index]
                                                      : std::string_view();
     }
-    std::string_view indentation_at(const Spot& at) const {
-        return text_at(at).substr(0, static_cast<std::size_t>(std::max(at.column, 1)) - 1);
+    std::string_view indentation_at(const Spot& place) const {
+        return text_at(place).substr(0, static_cast<std::size_t>(std::max(place.column, 1)) - 1);
     }
 
     // Warns if a line and the first line of its block, `head`, mix tabs and spaces in their
@@ -136,8 +147,8 @@ class WordsCheck {
         }
     }
 
-    void check(const Elect& elect, const Spot& /*at*/) { check_selector(elect.who); }
-    void check(const Await& await, const Spot& /*at*/) {
+    void check(const Elect& elect, const Spot& /*place*/) { check_selector(elect.who); }
+    void check(const Await& await, const Spot& /*place*/) {
         const auto* role = std::get_if<HasRole>(&await.condition.test);
         if (role == nullptr) return;
         const SelectorItem& item = role->who.items.front();
@@ -147,14 +158,14 @@ class WordsCheck {
                              "to wait for whichever is first, write 'any of {}'",
                              print_selector(item.argument.front())));
     }
-    void check(const Load& load, const Spot& /*at*/) {
+    void check(const Load& load, const Spot& /*place*/) {
         if (load.via) check_selector(*load.via);
     }
-    void check(const Let& let, const Spot& /*at*/) {
+    void check(const Let& let, const Spot& /*place*/) {
         if (const auto* nodes = std::get_if<Selector>(&let.value)) check_selector(*nodes);
         if (const auto* term = std::get_if<TermOf>(&let.value)) check_selector(term->who);
     }
-    void check(const Administration& request, const Spot& /*at*/) {
+    void check(const Administration& request, const Spot& /*place*/) {
         check_selector(request.who);
         const std::vector<SelectorItem>& items = request.who.items;
         if (request.kind == Administration::Kind::add && items.size() > 1 &&
@@ -173,12 +184,12 @@ class WordsCheck {
                  "only the lowest of these nodes is asked to lead; name one, or write 'one of'");
     }
 
-    void check(const FaultStep& fault, const Spot& at) {
+    void check(const FaultStep& fault, const Spot& place) {
         for (const Selector* selector : selectors_of(fault)) check_selector(*selector);
         if (const auto* partition = std::get_if<Partition>(&fault.fault)) check_groups(*partition);
         if (!std::holds_alternative<OnLinks>(fault.fault)) return;
         std::optional<Spot> share;
-        for (const Token& token : lex_line(text_at(at), at.line).tokens) {
+        for (const Token& token : lex_line(text_at(place), place.line).tokens) {
             if (!token.text.ends_with('%')) continue;
             if (share) warn(*share, "this share is ignored, because another one follows");
             share = token.at;
@@ -201,7 +212,7 @@ class WordsCheck {
         }
     }
 
-    void check(const ClientOperation& operation, const Spot& at) {
+    void check(const ClientOperation& operation, const Spot& place) {
         if (operation.via) check_selector(*operation.via);
         // In "cas x via n1", the user forgot the operands, and "via n1" was parsed in their place.
         const std::string& operand =
@@ -210,14 +221,14 @@ class WordsCheck {
                              value_for<Pick>(operation.value).has_value();
         if ((operand == "via" && is_node) ||
             (operation.kind == OperationKind::cas && operand == "as"))
-            warn(at, fmt::format("'{} {}' counts as operands here; some seem to be missing",
-                                 operand, print_text(operation.value)));
+            warn(place, fmt::format("'{} {}' counts as operands here; some seem to be missing",
+                                    operand, print_text(operation.value)));
         if (value_for<Outcome::Kind>(operation.value))
             outcome_values_.emplace(operation.key, operation.value);
-        if (operation.kind == OperationKind::get) check_outcomes(operation, at);
+        if (operation.kind == OperationKind::get) check_outcomes(operation, place);
     }
 
-    void check_outcomes(const ClientOperation& get, const Spot& at) {
+    void check_outcomes(const ClientOperation& get, const Spot& place) {
         std::set<std::string> values;
         std::set<std::string> words;
         for (const Outcome& outcome : get.outcomes) {
@@ -228,13 +239,13 @@ class WordsCheck {
         }
         for (const std::string& word : words)
             if (!values.contains(word) && outcome_values_.contains({get.key, word}))
-                warn(at,
+                warn(place,
                      fmt::format("'{0}' is an outcome here; for the value, write \"{0}\"", word));
     }
 
-    void check(const Chaos& chaos, const Spot& at) {
+    void check(const Chaos& chaos, const Spot& place) {
         for (const ChaosClause& clause : chaos.clauses) {
-            check_tabs(at, clause.at);
+            check_tabs(place, clause.at);
             const bool can_end = std::visit(
                 [this](const auto& action) { return check_clause(action); }, clause.action);
             if (clause.lasting && !can_end)
@@ -242,7 +253,7 @@ class WordsCheck {
         }
     }
     template <class Other>
-    void check(const Other& /*action*/, const Spot& /*at*/) {}
+    void check(const Other& /*action*/, const Spot& /*place*/) {}
 
     // These check a chaos clause, and return true if `for` has an effect on it.
     bool check_clause(const ChaosOnMachines& on) {
@@ -263,6 +274,7 @@ class WordsCheck {
     }
 
     void check_condition(const Condition& condition) {
+        if (const auto* role = std::get_if<HasRole>(&condition.test)) check_role(*role);
         Condition::Test test = condition.test;
         for (const Syntax::Part& part : syntax_of(test).parts) {
             if (const auto* who = std::get_if<Selector*>(&part)) check_selector(**who);
@@ -271,6 +283,19 @@ class WordsCheck {
             if (const auto* links = std::get_if<std::optional<Links>*>(&part))
                 if (**links) check_links(***links);
         }
+    }
+
+    // Warns of "never follower is candidate". A condition selects its servers again at each event,
+    // so a follower that becomes a candidate is no longer selected, and that line can't fail.
+    void check_role(const HasRole& test) {
+        const std::optional<Role> selected = role_selected_by(test.who);
+        // Membership is independent of the role: a leader is usually a voter, too.
+        const bool is_membership = test.role == Role::voter || test.role == Role::learner;
+        if (!selected || *selected == test.role || is_membership) return;
+        warn(test.who.at,
+             fmt::format("this means whoever is a {0} at that moment, so the condition is never "
+                         "true; to follow one server, write 'let s = {0}' and then 's is {1}'",
+                         word_for(*selected), word_for(test.role)));
     }
 
     void check_links(const Links& links) {
@@ -294,7 +319,9 @@ class WordsCheck {
         }
     }
 
-    void warn(const Spot& at, std::string message) { found_.push_back({at, std::move(message)}); }
+    void warn(const Spot& place, std::string message) {
+        found_.push_back({place, std::move(message)});
+    }
 
     const Scenario& scenario_;
     // Keys and values written so far whose value looks like an outcome, such as x = none.

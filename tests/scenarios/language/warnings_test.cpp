@@ -11,6 +11,15 @@ TEST(Warnings, NameAWatchThatEndsAtOnce) {
     EXPECT_TRUE(warnings("chaos calm for 20s\nnever leaders > 2\n").empty());
 }
 
+TEST(Warnings, NameARoleThatTheSelectedServersCannotHave) {
+    expect_warning("never follower is candidate for 1s\n", "1:7", "'let s = follower'");
+    expect_warning("await leader is down within 1s\n", "1:7", "'s is down'");
+    expect_warning("never any of followers is leader for 1s\n", "1:7", "never true");
+    EXPECT_TRUE(warnings("let s = follower\nnever s is candidate for 1s\n").empty());
+    EXPECT_TRUE(warnings("await leader is voter within 1s\n").empty());
+    EXPECT_TRUE(warnings("await any server is candidate within 1s\n").empty());
+}
+
 TEST(Warnings, NameSettingsWithWhichNobodyCanLead) {
     expect_warning("nodes 3\nraft election 150ms..150ms\nheal\n", "2:1", "150ms..300ms");
     expect_warning("raft heartbeat 200ms\nheal\n", "1:1", "200ms apart");
