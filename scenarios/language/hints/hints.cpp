@@ -53,6 +53,24 @@ HintLines hints_from_examples(LineWords phrase) {
     return hints;
 }
 
+// Removes the parser's guess for one word from a message, unless the correction has that word, too.
+// For "corrupt n2 log", the parser guesses 'damage', which is about messages. The correction sees
+// the whole line, and is "disk n2 rots log".
+void drop_other_guess(std::string& message, const HintLines& correction) {
+    constexpr std::string_view opening = "; did you mean '";
+    constexpr std::string_view closing = "'?";
+    const std::size_t start = message.rfind(opening);
+    const std::size_t end = message.find(closing, start);
+    if (end == std::string::npos) return;
+    const std::size_t guess_start = start + opening.size();
+    const std::string guess = " " + message.substr(guess_start, end - guess_start) + " ";
+    for (const std::string& line : correction)
+        if ((" " + line + " ").find(guess) != std::string::npos) return;
+    const std::size_t rest_start = end + closing.size();
+    const bool has_rest = rest_start < message.size();
+    message.replace(start, rest_start - start, has_rest ? ";" : "");
+}
+
 class HintWriter {
   public:
     explicit HintWriter(const HintLines& file)
@@ -73,8 +91,9 @@ class HintWriter {
         }
     }
 
-    // Returns the hints for a wrong line, and follows its correction.
-    HintLines correct(const std::string& line) {
+    // Returns the hints for a wrong line, and follows its correction. Makes the parser's `message`
+    // about that line agree with them.
+    HintLines correct(const std::string& line, std::string& message) {
         const LexedLine lexed = lex_line(line, 1);
         if (!lexed.mistake.empty()) return {};  // its message says what to type
         const LineWords phrase = phrase_of(line);
@@ -85,6 +104,7 @@ class HintWriter {
             follow(line);
             return hints_from_examples(section == FileSection::chaos ? LineWords{"chaos"} : phrase);
         }
+        drop_other_guess(message, correction);
         HintLines hints = hints_from(correction, lexed);
         const std::string indentation(static_cast<std::size_t>(lexed.indent), ' ');
         for (const std::string& corrected : correction) follow(indentation + corrected);
@@ -177,7 +197,7 @@ Result<Scenario> parse_with_hints(std::string_view text, const std::string& file
     int number = 0;
     for (const std::string& line : lines.value()) {
         if (const auto wrong = first_by_line.find(++number); wrong != first_by_line.end())
-            wrong->second->hints = writer.correct(line);
+            wrong->second->hints = writer.correct(line, wrong->second->message);
         else
             writer.follow(line);
     }

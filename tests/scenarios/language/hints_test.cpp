@@ -25,6 +25,17 @@ TEST(Hints, AnExampleThatIsCutShortGetsAHint) {
     }
 }
 
+std::string message_about(const std::string& line) {
+    return parse_with_hints(line + "\n", "").errors().front().message;
+}
+
+TEST(Hints, TheParsersGuessStaysOnlyIfTheCorrectionAgrees) {
+    EXPECT_EQ(message_about("corrupt n2 log"), "unknown statement 'corrupt'");
+    EXPECT_EQ(message_about("crsh n2"), "unknown statement 'crsh'; did you mean 'crash'?");
+    EXPECT_NE(message_about("drop append entries reply from n1 to n2").find("'append'; known: "),
+              std::string::npos);
+}
+
 TEST(Hints, ACorrectionNeverDropsANegation) {
     EXPECT_EQ(correction_of(phrase_of("expect logs do match"), FileSection::steps, {}),
               std::vector<std::string>{"await converged within 5s"});
