@@ -92,37 +92,51 @@ std::string paragraphs_of(const GlossaryEntry& entry) {
     return text;
 }
 
+void print_all_words() {
+    std::set<std::string> words;
+    for (const GlossaryEntry& entry : glossary()) words.insert(entry.word);
+    print_lines(fmt::format("{}\n", fmt::join(words, "\n")));
+}
+
+// Scripts read the list of all words from a plain `whitewater explain`, so a pipe or a file gets
+// that list, and the topics go to standard error.
+void print_topics() {
+    const bool is_on_terminal = terminal_width() != 0;
+    if (is_on_terminal) return print_lines(list_of_topics);
+    print_all_words();
+    flush_output();
+    print_err_lines(list_of_topics);
+}
+
 }  // namespace
 
-int explain_command(const Words& words) {
+int explain_command(const std::vector<std::string>& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater explain [WORD | --all]",
         "Says what a word of the output means, why it matters, and what to do. WORD is "
         "a term such as seed, a name such as 'lost write', an ID, an exit code, an adapter "
         "such as @etcd, or one of its options. For a step such as crash, prints its syntax and "
-        "examples. Without WORD, lists topics.\n",
+        "examples. Without WORD, lists topics; a pipe gets all words, as with --all.\n",
         false};
     boost::program_options::options_description options("options");
     options.add_options()("all", "list all words, one per line");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (parsed.has("all")) {
         if (!parsed.files.empty()) return report_errors({about("--all", "takes no WORD")});
-        std::set<std::string> all;
-        for (const GlossaryEntry& each : glossary()) all.insert(each.word);
-        print_lines(fmt::format("{}\n", fmt::join(all, "\n")));
+        print_all_words();
         return 0;
     }
     if (parsed.files.empty()) {
-        print_lines(list_of_topics);
+        print_topics();
         return 0;
     }
 
     const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
-    Words texts;
-    for (const GlossaryEntry& each : entries_for(word)) texts.push_back(paragraphs_of(each));
+    std::vector<std::string> texts;
+    for (const GlossaryEntry& entry : entries_for(word)) texts.push_back(paragraphs_of(entry));
     if (texts.empty()) {
-        const Words similar = similar_words(word);
+        const std::vector<std::string> similar = similar_words(word);
         std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
         if (similar.empty()) hint = "'whitewater explain --all' lists all words";
         if (word.find('/') != std::string::npos)

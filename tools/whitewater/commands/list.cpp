@@ -8,6 +8,7 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -28,7 +29,7 @@ std::string first_sentence(const scenarios::Scenario& scenario) {
 
 int list_rafts(const Parsed& parsed) {
     if (!parsed.files.empty()) return report_errors({about("--rafts", "takes no FILE")});
-    const Result<Words> names = shipped_libraries();
+    const Result<std::vector<std::string>> names = shipped_libraries();
     if (!names) return report_errors(names.errors());
     for (const std::string& name : names.value()) {
         const Result<LibraryManifest> found = manifest_of(name);
@@ -42,18 +43,21 @@ int list_rafts(const Parsed& parsed) {
 
 }  // namespace
 
-int list_command(const Words& words) {
+int list_command(const std::vector<std::string>& words) {
     Parsed parsed;
-    const Help help{"usage: whitewater list [--rafts | FILE...]",
-                    "Prints one line per scenario. Without FILE, lists all built-in ones.\n" +
-                        std::string(about_names),
-                    false};
+    const Help help{
+        "usage: whitewater list [--rafts | FILE...]",
+        "Prints one line per scenario. Without FILE, lists those of @all. Name @recipes "
+        "for short ones to copy, or @upstream for the bugs of libraries.\n" +
+            std::string(about_names),
+        false};
     boost::program_options::options_description options("options");
     options.add_options()(
         "rafts", "list the libraries that --raft can name, their versions, and their adapters");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (parsed.has("rafts")) return list_rafts(parsed);
-    if (parsed.files.empty()) parsed.files = {"@all"};
+    const bool lists_all = parsed.files.empty();
+    if (lists_all) parsed.files = {"@all"};
 
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);
     if (!files) return report_errors(files.errors());
@@ -66,6 +70,9 @@ int list_command(const Words& words) {
         }
         print_out("{:<42}  {}\n", file.name, first_sentence(scenario.value()));
     }
+    // A script may run every name that it reads here, so only people are told of the others.
+    if (lists_all && terminal_width() != 0)
+        print_out("\nFor short scenarios to copy, run 'whitewater list @recipes'.\n");
     return errors.empty() ? 0 : report_errors(errors);
 }
 
