@@ -34,7 +34,7 @@ std::optional<Diagnostic> path_conflict(const fs::path& file) {
 
 // Writes all files or none, so that `init` can run again after a full disk.
 bool write_new_files(const init::TextPairs& files) {
-    Words written;
+    std::vector<std::string> written;
     std::error_code error;
     for (const auto& [name, text] : files) {
         const fs::path folder = fs::path(name).parent_path();
@@ -101,7 +101,7 @@ void print_next_steps(const init::NewProject& project) {
 
 }  // namespace
 
-int init_command(const Words& words) {
+int init_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
         "language", po::value<std::string>()->value_name("NAME"),

@@ -36,19 +36,19 @@ std::string as_sentence(std::string_view clause) {
 }
 
 struct MarkdownRow {
-    Words words;  // those in backticks in the first cell
-    Words cells;
+    std::vector<std::string> words;  // those in backticks in the first cell
+    std::vector<std::string> cells;
 };
 
 // Returns the rows of the table that has this first line.
 std::vector<MarkdownRow> table_in(std::string_view page, std::string_view header) {
     page.remove_prefix(std::min(page.find(header), page.size()));
-    const Words lines = split_at_each(page.substr(0, page.find("\n\n")), '\n');
+    const std::vector<std::string> lines = split_at_each(page.substr(0, page.find("\n\n")), '\n');
     std::vector<MarkdownRow> rows;
     for (std::size_t i = 2; i < lines.size(); ++i) {
         MarkdownRow row{{}, split_at_each(lines[i].substr(1), '|')};
         row.cells.resize(split_at_each(header.substr(1), '|').size());
-        const Words pieces = split_at_each(row.cells[0], '`');
+        const std::vector<std::string> pieces = split_at_each(row.cells[0], '`');
         for (std::size_t k = 1; k < pieces.size(); k += 2) row.words.push_back(pieces[k]);
         rows.push_back(row);
     }
@@ -73,6 +73,8 @@ std::string gravity_text(raft::Gravity gravity) {
     return fmt::format("{}: {}.", name_of(gravity), text_about(name_of(gravity), gravities));
 }
 
+// Returns the entry of a property or a rule of Raft. It says what must hold, how grave a violation
+// can be, and which other checks such a violation can break later.
 GlossaryEntry entry_of_check(raft::Check check) {
     const raft::CheckRow& row = check_row(check);
     const std::string name(row.name);
@@ -115,42 +117,44 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
 }
 
 Glossary entries_of_findings() {
-    Glossary all;
-    for (const auto& [id, text] : raft::described_ids()) all.push_back(entry_of_finding(id, text));
+    Glossary entries;
+    for (const auto& [id, text] : raft::described_ids())
+        entries.push_back(entry_of_finding(id, text));
     for (const MarkdownRow& row : table_in(page_of_ids(), "|ID|Meaning|"))
-        for (const std::string& id : row.words) all.push_back(entry_of_finding(id, row.cells[1]));
+        for (const std::string& id : row.words)
+            entries.push_back(entry_of_finding(id, row.cells[1]));
     for (const scenarios::Budget& budget : scenarios::all_budgets())
-        all.push_back(entry_of_finding(
+        entries.push_back(entry_of_finding(
             fmt::format("budget.{}", budget.name),
             fmt::format("too many {}. The budget is {}% of the cases in a search, plus the "
                         "tolerance that 'whitewater explain budget' describes",
                         budget.what, budget.percent)));
-    return all;
+    return entries;
 }
 
-// Adds an entry for each check, which is the part of an ID before the dot. REQUIRES: `all` has only
-// the entries of findings.
-void add_check_entries(Glossary& all) {
+// Adds an entry for each check, which is the part of an ID before the dot. REQUIRES: `entries` has
+// only the entries of findings.
+void add_check_entries(Glossary& entries) {
     std::map<std::string, Glossary> by_check;
-    for (const GlossaryEntry& each : all)
-        by_check[std::string(raft::check_in(each.word))].push_back(each);
+    for (const GlossaryEntry& finding : entries)
+        by_check[std::string(raft::check_in(finding.word))].push_back(finding);
     for (const auto& [name, findings] : by_check) {
         GlossaryEntry entry{name, "a check",
                             "It reports the findings below, and each has its own explanation.",
                             importance_of(name), what_to_do(name)};
         if (findings.size() == 1) entry.meaning = findings.front().meaning;
         if (const auto check = raft::check_named(name)) entry = entry_of_check(*check);
-        for (const GlossaryEntry& each : findings)
-            if (!each.word.ends_with('*')) entry.related.push_back(each.word);
-        all.push_back(entry);
+        for (const GlossaryEntry& finding : findings)
+            if (!finding.word.ends_with('*')) entry.related.push_back(finding.word);
+        entries.push_back(entry);
     }
 }
 
 // Adds an entry for each common name, such as "lost write". It takes "Why it matters" and "What to
 // do" from the first ID that has this name.
-void add_common_name_entries(Glossary& all) {
+void add_common_name_entries(Glossary& entries) {
     for (const scenarios::CommonName& row : scenarios::common_names()) {
-        const Words findings = split_at_each(row.findings, ' ');
+        const std::vector<std::string> findings = split_at_each(row.findings, ' ');
         GlossaryEntry entry = entry_of_finding(findings.at(0), row.meaning);
         entry.word = row.name;
         entry.kind = "a kind of failure";
@@ -159,23 +163,26 @@ void add_common_name_entries(Glossary& all) {
         // "crash" is both a common name and a check. Keep only the common name's entry, which says
         // all that the other does.
         std::erase(entry.related, entry.word);
-        std::erase_if(all, [&entry](const GlossaryEntry& each) { return each.word == entry.word; });
-        all.push_back(entry);
+        std::erase_if(entries,
+                      [&entry](const GlossaryEntry& check) { return check.word == entry.word; });
+        entries.push_back(entry);
     }
 }
 
-void add_verdicts_and_exemptions(Glossary& all) {
+void add_verdicts_and_exemptions(Glossary& entries) {
     for (const auto& [codes, cells] : table_in(page_of_ids(), "|Code|Verdict|Meaning|")) {
         const std::string remedy = what_to_do(codes.at(0));
-        all.push_back({codes[0], "the exit code for '" + cells[1] + "'", cells[2], "", remedy});
-        all.push_back({cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
+        entries.push_back({codes[0], "the exit code for '" + cells[1] + "'", cells[2], "", remedy});
+        entries.push_back(
+            {cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
     }
     const std::string usual = "Usually nothing. --verbose counts these runs, and names the first.";
     for (const auto& [ids, cells] : table_in(page_of_ids(), "|Exemption|When|Then|What to do|"))
         for (const std::string& id : ids)
-            all.push_back({id, "an exemption", fmt::format("If {}, then {}.", cells[1], cells[2]),
-                           "It is no failure, but such a run proves less than others.",
-                           cells[3].empty() ? usual : cells[3]});
+            entries.push_back({id, "an exemption",
+                               fmt::format("If {}, then {}.", cells[1], cells[2]),
+                               "It is no failure, but such a run proves less than others.",
+                               cells[3].empty() ? usual : cells[3]});
 }
 
 // Returns the Markdown with each row of a table as two lines, because tables are too wide for a
@@ -185,7 +192,7 @@ std::string with_tables_flattened(std::string_view markdown) {
     for (const std::string& line : split_at_each(markdown, '\n')) {
         if (!line.starts_with('|')) {
             text += line + '\n';
-        } else if (const Words cells = split_at_each(line.substr(1), '|');
+        } else if (const std::vector<std::string> cells = split_at_each(line.substr(1), '|');
                    line[1] != '-' && !cells.empty()) {
             text += fmt::format("  {}\n      {}\n",
                                 fmt::join(cells.begin(), cells.end() - 1, " | "), cells.back());
@@ -195,83 +202,88 @@ std::string with_tables_flattened(std::string_view markdown) {
 }
 
 // Adds each installed adapter with its README, and the options that the README lists.
-void add_adapter_entries(Glossary& all) {
-    const Result<Words> names = shipped_libraries();
-    for (const std::string& name : names ? names.value() : Words{}) {
+void add_adapter_entries(Glossary& entries) {
+    const Result<std::vector<std::string>> names = shipped_libraries();
+    for (const std::string& name : names ? names.value() : std::vector<std::string>{}) {
         const auto file = read_file(installed_folder("guests") / name.substr(1) / "README.md");
         if (!file) continue;
         const std::string_view readme = as_text(ByteView(file.value()));
-        all.push_back({.word = name, .kind = "an adapter", .page = with_tables_flattened(readme)});
+        entries.push_back(
+            {.word = name, .kind = "an adapter", .page = with_tables_flattened(readme)});
         for (const auto& [options, cells] : table_in(readme, "|Option|Default|Others|Meaning|"))
             for (const std::string& option : options)
-                all.push_back({option, "an option of " + name,
-                               fmt::format("{} The values are {} (the default), {}.", cells[3],
-                                           cells[1], cells[2])});
+                entries.push_back({option, "an option of " + name,
+                                   fmt::format("{} The values are {} (the default), {}.", cells[3],
+                                               cells[1], cells[2])});
     }
 }
 
 // Returns the entries of page_of_terms(). A term such as "exemption" gets each entry of that
 // kind in `others` under "See also".
 Glossary entries_of_terms(const Glossary& others) {
+    constexpr std::string_view line_break = "<br>";
     Glossary terms;
     for (const auto& [words, cells] : table_in(page_of_terms(), "|Term|Meaning|")) {
         GlossaryEntry entry{"", "a term", cells[1]};
-        for (std::size_t at = 0; (at = entry.meaning.find("<br>")) != std::string::npos;)
-            entry.meaning.replace(at, 4, "\n\n  ");
-        for (const GlossaryEntry& each : others)
-            if (each.kind == "a " + words.at(0) || each.kind == "an " + words[0])
-                entry.related.push_back(each.word);
+        std::size_t position = 0;
+        while ((position = entry.meaning.find(line_break)) != std::string::npos)
+            entry.meaning.replace(position, line_break.size(), "\n\n  ");
+        for (const GlossaryEntry& other : others)
+            if (other.kind == "a " + words.at(0) || other.kind == "an " + words[0])
+                entry.related.push_back(other.word);
         for (const std::string& word : words) terms.emplace_back(entry).word = word;
     }
     return terms;
 }
 
-void add_roles_and_messages(Glossary& all) {
+void add_roles_and_messages(Glossary& entries) {
     for (const MarkdownRow& row : table_in(page_of_terms(), "|Role|Meaning|"))
-        all.push_back({row.words.at(0), "a role", row.cells[1]});
+        entries.push_back({row.words.at(0), "a role", row.cells[1]});
     for (const MarkdownRow& row : table_in(page_of_terms(), "|Message|Meaning|"))
         for (const std::string& kind : row.words)
-            all.push_back({kind, "a kind of message", row.cells[1]});
+            entries.push_back({kind, "a kind of message", row.cells[1]});
 }
 
+// Returns the form in which words are compared, so that "Lost-Write" finds "lost write".
 std::string normalized_word(std::string word) {
-    for (char& c : word)
-        c = c == ' ' || c == '-' || c == ':'
-                ? '_'
-                : static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+    for (char& letter : word) {
+        const bool is_separator = letter == ' ' || letter == '-' || letter == ':';
+        const auto small = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+        letter = is_separator ? '_' : small;
+    }
     return word;
 }
 
 }  // namespace
 
 const Glossary& glossary() {
-    static const Glossary entries = [] {
-        Glossary all = entries_of_findings();
-        add_check_entries(all);
-        add_common_name_entries(all);
-        add_verdicts_and_exemptions(all);
-        add_adapter_entries(all);
-        add_roles_and_messages(all);
+    static const Glossary whole = [] {
+        Glossary entries = entries_of_findings();
+        add_check_entries(entries);
+        add_common_name_entries(entries);
+        add_verdicts_and_exemptions(entries);
+        add_adapter_entries(entries);
+        add_roles_and_messages(entries);
         for (const Glossary& more : {entries_of_topics_and_recipes(), entries_of_planted_bugs()})
-            all.insert(all.end(), more.begin(), more.end());
-        const Glossary terms = entries_of_terms(all);
-        all.insert(all.begin(), terms.begin(), terms.end());
-        return all;
+            entries.insert(entries.end(), more.begin(), more.end());
+        const Glossary terms = entries_of_terms(entries);
+        entries.insert(entries.begin(), terms.begin(), terms.end());
+        return entries;
     }();
-    return entries;
+    return whole;
 }
 
 Glossary entries_for(const std::string& word) {
     const std::string wanted = normalized_word(word);
     Glossary exact;
     Glossary by_pattern;
-    for (const GlossaryEntry& each : glossary()) {
-        const std::string form = normalized_word(each.word);
+    for (const GlossaryEntry& entry : glossary()) {
+        const std::string form = normalized_word(entry.word);
         const std::string stem = form.substr(0, form.size() - 1);
         const bool is_plural = wanted == form + "s" || wanted == form + "es" ||
                                (form.ends_with('y') && wanted == stem + "ies");
-        if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(each);
-        if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(each);
+        if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(entry);
+        if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(entry);
     }
     Glossary entries = exact.empty() ? by_pattern : exact;
     if (const std::string page = page_of_keyword(word); !page.empty())
@@ -279,26 +291,30 @@ Glossary entries_for(const std::string& word) {
     return entries;
 }
 
-Words similar_words(const std::string& word) {
-    constexpr std::size_t most = 5;
-    constexpr std::size_t longest = 100;
+std::vector<std::string> similar_words(const std::string& word) {
+    constexpr std::size_t most_words = 5;
+    constexpr std::size_t shortest_word = 3;   // a shorter one is a part of too many others
+    constexpr std::size_t longest_word = 100;  // a longer one is no typo, and slow to compare
+    constexpr std::size_t most_typos = 3;
     const std::string wanted = normalized_word(word);
-    if (wanted.size() < 3 || wanted.size() > longest) return {};
+    if (wanted.size() < shortest_word || wanted.size() > longest_word) return {};
     std::multimap<std::size_t, std::string> by_distance;
-    for (const GlossaryEntry& each : glossary()) {
-        const std::string form = normalized_word(each.word);
-        const std::size_t distance =
-            std::min(scenarios::edit_distance(wanted, form),
-                     scenarios::edit_distance(wanted, form.substr(form.find('.') + 1)));
-        const bool is_close = distance <= std::min<std::size_t>(wanted.size() / 3, 3);
-        if (!form.ends_with('*') &&
-            (is_close || form.find(wanted) != std::string::npos || form == raft::check_in(wanted)))
-            by_distance.emplace(distance, each.word);
+    for (const GlossaryEntry& entry : glossary()) {
+        const std::string form = normalized_word(entry.word);
+        if (form.ends_with('*')) continue;  // a pattern for IDs, which nobody can type
+        const std::string without_check = form.substr(form.find('.') + 1);
+        const std::size_t distance = std::min(scenarios::edit_distance(wanted, form),
+                                              scenarios::edit_distance(wanted, without_check));
+        const bool is_close = distance <= std::min(wanted.size() / 3, most_typos);
+        const bool contains_wanted = form.find(wanted) != std::string::npos;
+        const bool is_check_of_wanted = form == raft::check_in(wanted);
+        if (is_close || contains_wanted || is_check_of_wanted)
+            by_distance.emplace(distance, entry.word);
     }
-    Words words;
-    for (const auto& [distance, each] : by_distance)
-        if (words.size() < most && std::count(words.begin(), words.end(), each) == 0)
-            words.push_back(each);
+    std::vector<std::string> words;
+    for (const auto& [distance, similar] : by_distance)
+        if (words.size() < most_words && std::count(words.begin(), words.end(), similar) == 0)
+            words.push_back(similar);
     return words;
 }
 

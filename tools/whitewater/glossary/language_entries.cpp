@@ -81,9 +81,9 @@ GlossaryEntry entry_of_table(const char* topic, std::string_view table) {
 }
 
 struct InstalledScenario {
-    std::string name;     // without its folder
-    std::string comment;  // the first one, as one line
-    Words lines;          // those after that comment
+    std::string name;                // without its folder
+    std::string comment;             // the first one, as one line
+    std::vector<std::string> lines;  // those after that comment
 };
 
 std::vector<InstalledScenario> installed_scenarios(const std::string& folder) {
@@ -141,7 +141,8 @@ std::string page_of_keyword(const std::string& word) {
         if (has_keyword(row.syntax, word)) page += row.text();
     if (page.empty()) return {};
     page = fmt::format("In a scenario:\n{}\n{}", page, syntax_notation);
-    if (const Words examples = scenarios::examples_like({word}); !examples.empty())
+    if (const std::vector<std::string> examples = scenarios::examples_like({word});
+        !examples.empty())
         page += fmt::format("\nFor example:\n  {}\n", fmt::join(examples, "\n  "));
     return page;
 }

@@ -40,14 +40,14 @@ Result<std::vector<Language>> read_languages(SkeletonKind kind) {
             if (kind == SkeletonKind::steps && row.contains("steps"))
                 row.update(item.value().at("steps"));
             languages.push_back({.name = item.key(),
-                                 .markers = row.value("markers", Words{}),
-                                 .endings = row.value("endings", Words{}),
+                                 .markers = row.value("markers", std::vector<std::string>{}),
+                                 .endings = row.value("endings", std::vector<std::string>{}),
                                  .folder = row.value("folder", ""),
                                  .files_to_copy = pairs_in(row, "files"),
                                  .links = pairs_in(row, "links"),
                                  .opening = row.value("opening", ""),
                                  .changes = pairs_in(row, "changes"),
-                                 .built = row.value("built", Words{}),
+                                 .built = row.value("built", std::vector<std::string>{}),
                                  .tests = row.value("tests", ""),
                                  .advice = row.value("advice", ""),
                                  .guide = row.value("guide", "")});
@@ -101,7 +101,7 @@ std::string folder_of_lab() {
 Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
     const Result<std::vector<Language>> languages = read_languages(kind);
     if (!languages) return languages.errors();
-    Words choices;
+    std::vector<std::string> choices;
     for (const Language& language : languages.value()) {
         if (language.name == name) return language;
         choices.push_back(language.name);

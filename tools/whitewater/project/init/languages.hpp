@@ -21,17 +21,18 @@ enum class SkeletonKind : std::uint8_t { usual, steps, server };
 // edited copy of an example. Its lines for whitewater.toml are in NAME.toml.in.
 struct Language {
     std::string name;
-    Words markers;            // files at the top of a project that decide for this language
-    Words endings;            // the extensions of its source files
-    std::string folder;       // where the skeleton goes in the project
-    TextPairs files_to_copy;  // each file in `folder`, and its source in guests/
-    TextPairs links;          // each symbolic link in `folder`, and its target in guests/
-    std::string opening;      // text to put at the top of each file
-    TextPairs changes;        // old and new text, in which {module} is the project's Go module
-    Words built;              // the files in `folder` that git must ignore
-    std::string tests;        // how users run the skeleton's own tests, if that takes a step
-    std::string advice;       // how users connect their Raft
-    std::string guide;        // a page of the manual
+    std::vector<std::string>
+        markers;  // files at the top of a project that decide for this language
+    std::vector<std::string> endings;  // the extensions of its source files
+    std::string folder;                // where the skeleton goes in the project
+    TextPairs files_to_copy;           // each file in `folder`, and its source in guests/
+    TextPairs links;                   // each symbolic link in `folder`, and its target in guests/
+    std::string opening;               // text to put at the top of each file
+    TextPairs changes;  // old and new text, in which {module} is the project's Go module
+    std::vector<std::string> built;  // the files in `folder` that git must ignore
+    std::string tests;               // how users run the skeleton's own tests, if that takes a step
+    std::string advice;              // how users connect their Raft
+    std::string guide;               // a page of the manual
 };
 
 // Returns the language with this name or, if that is empty, the one of the working directory.

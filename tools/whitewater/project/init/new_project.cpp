@@ -51,7 +51,7 @@ std::string first_version_of(const std::string& path) {
 // renamed fork of etcd's raft takes messages of its own raftpb, which are other types than ours.
 Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::string& fork,
                                    const fs::path& folder) {
-    const Result<Words> entries = entries_of(library.folder);
+    const Result<std::vector<std::string>> entries = entries_of(library.folder);
     if (!entries) return entries.errors();
     const std::string version = first_version_of(fork);
     // Other modules may begin with the library's name, as hashicorp/raft-wal does.
@@ -191,7 +191,7 @@ Result<NewProject> project_for_sources(const Language& language) {
 }  // namespace
 
 Result<std::optional<LibraryManifest>> recognize_library() {
-    const Result<Words> names = shipped_libraries();
+    const Result<std::vector<std::string>> names = shipped_libraries();
     if (!names) return names.errors();
     for (const std::string& name : names.value()) {
         const Result<LibraryManifest> library = manifest_of(name);

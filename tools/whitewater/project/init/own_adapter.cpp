@@ -33,7 +33,7 @@ void drop_command_of_kit(std::string& manifest) {
 // Adds the files of the folder `source` and its subfolders to the project, below `target`.
 std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& target,
                                    NewProject& project) {
-    const Result<Words> entries = entries_of(source);
+    const Result<std::vector<std::string>> entries = entries_of(source);
     if (!entries) return entries.errors();
     std::error_code none;
     for (const fs::path entry : entries.value()) {

@@ -12,11 +12,11 @@ namespace whitewater::tools::init {
 struct NewProject {
     TextPairs files;    // relative paths and contents; the last is whitewater.toml
     std::string about;  // a sentence that says which Raft `whitewater test` will run
-    Words next_steps;
-    std::string guide;            // a page of the manual
-    TextPairs links{};            // the path of each, and the folder that it leads to
-    bool builds_at_once = false;  // because the build may have a question for the user
-    Words programs{};             // those of `files` that must be executable
+    std::vector<std::string> next_steps;
+    std::string guide;                    // a page of the manual
+    TextPairs links{};                    // the path of each, and the folder that it leads to
+    bool builds_at_once = false;          // because the build may have a question for the user
+    std::vector<std::string> programs{};  // those of `files` that must be executable
 };
 
 // Returns a file of guests/, with the changes made in their order.
