@@ -82,8 +82,9 @@ target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJ
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
 if(TOMLPLUSPLUS_INCLUDE)
   target_sources(whitewater_failure PRIVATE scenarios/failure/project/toml/project_parser.cpp)
+  whitewater_optimization_of(scenarios_failure options)
   set_source_files_properties(scenarios/failure/project/toml/project_parser.cpp
-    PROPERTIES COMPILE_OPTIONS -O1)
+    PROPERTIES COMPILE_OPTIONS "-O1;${options}")
   target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
   target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)
 endif()

@@ -66,6 +66,8 @@ void World::State::send_farewell(Host& host) {
 
 // -- I/O ----------------------------------------------------------------------------------------
 
+// `flatten` inlines everything that a function calls. So the callees that handle rare faults, such
+// as fail_write(), are `noinline`. They would add much code, and seconds to the build.
 [[gnu::flatten]] Seq World::State::send(Host& host, NodeId to, const MessageLabel& label,
                                         ByteView bytes) {
     const NodeId from = host.machine.id();

@@ -132,7 +132,8 @@ void World::State::drop(std::uint32_t slot, DropCause why) {
     free_packet(slot);
 }
 
-void World::State::record_drop(NodeId from, NodeId to, const MessageLabel& label, Dropped dropped) {
+[[gnu::noinline]] void World::State::record_drop(NodeId from, NodeId to, const MessageLabel& label,
+                                                 Dropped dropped) {
     const CausedBy its_sending(cause, dropped.sent);
     record({.kind = Kind::drop,
             .label = label.kind,

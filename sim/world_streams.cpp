@@ -9,7 +9,8 @@
 
 namespace whitewater::sim {
 
-void World::State::write_to_stream(const Host& host, std::uint32_t slot, const Fate& fate) {
+[[gnu::noinline]] void World::State::write_to_stream(const Host& host, std::uint32_t slot,
+                                                     const Fate& fate) {
     Packet& packet = packets[slot];
     const StreamLabel& label = *packet.label.stream;
     const Flow::Key key{packet.from.value, host.incarnation, label.id};

@@ -5,8 +5,9 @@
 
 namespace whitewater::sim {
 
-std::optional<std::size_t> World::State::fail_write(Host& host, std::uint8_t file,
-                                                    std::uint64_t offset, std::size_t size) {
+[[gnu::noinline]] std::optional<std::size_t> World::State::fail_write(Host& host, std::uint8_t file,
+                                                                      std::uint64_t offset,
+                                                                      std::size_t size) {
     if (fail(host, DiskFails::Operation::write)) return 0;
     const std::uint64_t room = std::max(host.disk.size(file), offset) - offset;
     if (size <= room) return std::nullopt;
@@ -37,7 +38,7 @@ void World::State::use_fault(Host& host, std::vector<DiskFault>::iterator fault)
     host.disk_faults.erase(fault);
 }
 
-Duration World::State::slow_down_sync(const Host& host) {
+[[gnu::noinline]] Duration World::State::slow_down_sync(const Host& host) {
     Duration total;
     for (const DiskFault& each : host.disk_faults) {
         const auto* slow = std::get_if<DiskSlow>(&each.fault);

@@ -7,8 +7,15 @@
 # Each event passes through these groups, and each operation of a history.
 set(whitewater_hot_groups sim sim_trace raft raft_checks kv kv_replica kv_linearizability)
 # These run once for a command, a seed, or a failure. Together they take a few percent of a search.
-set(whitewater_cold_groups scenarios_language_hints
+set(whitewater_cold_groups
   scenarios_search_shrink scenarios_search_swarm scenarios_testing tools_commands)
+
+# The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
+# a quarter faster. Their time goes into allocations and into calls of the hot groups anyway.
+set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-thread-jumps
+  -fno-tree-loop-optimize -fno-ivopts -fno-ipa-modref)
+set(whitewater_light_inlining -fno-inline-functions-called-once
+  --param=max-inline-insns-single=10 --param=early-inlining-insns=2)
 
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND WHITEWATER_FROM_SCRATCH)
   set(whitewater_optimizes_by_group ON)
@@ -24,14 +31,18 @@ function(whitewater_optimization_of group options)
     # SLP vectorization merges the stores of two fields into one of 16 bytes, and a load that soon
     # follows then has to wait.
     set(chosen -O2 -fno-tree-slp-vectorize)
-    set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2)  # they gain nothing here
+    # These passes gain nothing here, or only make the code smaller.
+    set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2
+      -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf)
   elseif(group IN_LIST whitewater_cold_groups)
     set(chosen -Og)  # it compiles a quarter faster than -O1 or -O0
+  elseif(group STREQUAL scenarios_runner)
+    set(chosen -O1)
+    # Its loop asks many short questions for each event, so it needs more inlining.
+    set(for_gcc ${whitewater_light_passes} -finline-small-functions)
   else()
     set(chosen -O1)
-    if(group STREQUAL scenarios_runner)
-      set(for_gcc -finline-small-functions)  # its loop asks many short questions for each event
-    endif()
+    set(for_gcc ${whitewater_light_passes} ${whitewater_light_inlining})
   endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     list(APPEND chosen ${for_gcc})

@@ -27,7 +27,7 @@ function(whitewater_group_of path group)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.
     string(JOIN "|" apart sim/trace kv/explanation kv/linearizability scenarios/search/[a-z]+
-      scenarios/language/hints scenarios/[a-z]+)
+      scenarios/[a-z]+)
     string(REGEX MATCH "^(${apart}|[a-z]+)/" folder ${path})
     string(REPLACE / _ name ${CMAKE_MATCH_1})
   endif()
