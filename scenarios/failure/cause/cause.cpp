@@ -33,7 +33,7 @@ std::string to_json(const FailureCause& cause) {
                           {"companions", Json::array()},
                           {"needs", cause.needs},
                           {"runs", cause.rate.runs},
-                          {"of", cause.rate.of},
+                          {"of", cause.rate.total},
                           {"extras", Json::object()}});
 }
 
@@ -44,7 +44,7 @@ Result<FailureCause> parse_cause(std::string_view text, const std::string& file)
         json.at("needs").get_to(cause.needs);
         cause.rate = {count_in(json.at("runs")), count_in(json.at("of"))};
         if (cause.symptoms.empty()) throw std::invalid_argument("it has no symptom");
-        if (cause.rate.runs > cause.rate.of) throw std::invalid_argument("'runs' is above 'of'");
+        if (cause.rate.runs > cause.rate.total) throw std::invalid_argument("'runs' is above 'of'");
     });
     if (!errors.empty()) return errors;
     return cause;

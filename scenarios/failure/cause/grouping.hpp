@@ -51,7 +51,7 @@
 namespace whitewater::scenarios {
 
 struct CauseGroup {
-    FailureCause cause{};  // the caller fills in `rate.of`
+    FailureCause cause{};  // the caller fills in `rate.total`
     RunList runs{};
     const FailedRun* example = nullptr;
     // The example's features, options, and circumstances after shrinking.

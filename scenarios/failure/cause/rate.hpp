@@ -7,7 +7,7 @@ namespace whitewater::scenarios {
 
 struct Rate {
     std::uint64_t runs = 0;
-    std::uint64_t of = 0;  // the number of all runs, of which `runs` were hits; 0: unknown
+    std::uint64_t total = 0;  // the number of all runs, of which `runs` were hits; 0: unknown
     friend bool operator==(const Rate&, const Rate&) = default;
 };
 

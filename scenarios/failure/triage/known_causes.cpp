@@ -60,7 +60,7 @@ std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) con
     const Ingredients missing = lacking(pattern, nearest->cause);
     if (missing.empty())
         return fmt::format("It resembles {}, which had only {} of {} runs.", name,
-                           nearest->cause.rate.runs, nearest->cause.rate.of);
+                           nearest->cause.rate.runs, nearest->cause.rate.total);
     const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
         return kind_of_ingredient(a) < kind_of_ingredient(b);
     });

@@ -38,8 +38,8 @@ Result<Baseline> Baseline::parse(std::string_view text, const std::string& file)
         saved.measured_ = count_in(json.at("runs_with_budgets"));
         for (const auto& row : json.at("advice").items()) {
             saved.rows_[row.key()] = count_in(row.value());
-            if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.of)
-                throw std::invalid_argument(fmt::format("{} is above {}", row.key(), rate.of));
+            if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.total)
+                throw std::invalid_argument(fmt::format("{} is above {}", row.key(), rate.total));
         }
         saved.is_edited_ = json.value("checksum", "") != checksum_of(json);
     });
@@ -82,7 +82,7 @@ std::map<std::string, std::string> Baseline::worse_than(const Baseline& before) 
         if (!has_risen(then, now, rise_of_advice)) continue;
         worse.emplace(row.substr(0, row.find(' ')),
                       fmt::format("{}: {} of {} runs, up from {} of {}; see seed {}", row, now.runs,
-                                  now.of, then.runs, then.of, seed));
+                                  now.total, then.runs, then.total, seed));
     }
     return worse;
 }

@@ -65,7 +65,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
     for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
         // The cause's rate is measured against the runs of all random scenarios.
         for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
-            if (summary.plan().is_all_drawn(i)) group.cause.rate.of += summary.tally(i).runs;
+            if (summary.plan().is_all_drawn(i)) group.cause.rate.total += summary.tally(i).runs;
         causes.push_back({group, folders.at(group.example)});
     }
     return causes;
