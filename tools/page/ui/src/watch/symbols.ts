@@ -80,6 +80,7 @@ export const symbols: Record<string, Record<string, Sample>> = {
     fault: icon('fault'),
     repair: icon('heal'),
     violation: icon('violation'),
+    'wait or check': icon('wait'),
     'other event': icon('event'),
   },
 };
