@@ -28,10 +28,10 @@ func init() {
 // has no name until it has started.
 func machineOf(member *membership.Member) uint64 { return machineByURL[member.PeerURLs[0]] }
 
-func membersOf(all []*membership.Member) (members []ww.Member) {
-	for _, each := range all {
-		member := ww.Member{ID: machineOf(each)}
-		if !each.IsLearner {
+func membersOf(etcdMembers []*membership.Member) (members []ww.Member) {
+	for _, etcdMember := range etcdMembers {
+		member := ww.Member{ID: machineOf(etcdMember)}
+		if !etcdMember.IsLearner {
 			member.Voter = 1
 		}
 		members = append(members, member)
@@ -41,7 +41,7 @@ func membersOf(all []*membership.Member) (members []ww.Member) {
 }
 
 func includes(members []ww.Member, id uint64) bool {
-	return slices.ContainsFunc(members, func(each ww.Member) bool { return each.ID == id })
+	return slices.ContainsFunc(members, func(member ww.Member) bool { return member.ID == id })
 }
 
 // memberID returns etcd's ID for the member on a machine, or 0.
@@ -84,9 +84,9 @@ func isLearner(member ww.Member) bool { return member.Voter == 0 }
 // firstLearners returns the learners that the scenario starts with. All servers compute the same
 // etcd IDs for them, so each can tell a learner that hasn't been added yet from a removed one.
 func firstLearners(initial []ww.Member) (learners []*membership.Member) {
-	for _, each := range initial {
-		if isLearner(each) {
-			urls := types.URLs{*urlOf(each.ID, peerPort)}
+	for _, member := range initial {
+		if isLearner(member) {
+			urls := types.URLs{*urlOf(member.ID, peerPort)}
 			learners = append(learners, membership.NewMemberAsLearner("", urls, "", nil))
 		}
 	}

@@ -74,9 +74,9 @@ func resultsOf(op clientv3.Op, r clientv3.OpResponse) (*pb.ResponseHeader, []res
 		branch = otherwise
 	}
 	var results []result
-	for i, each := range r.Txn().Responses {
-		results = append(results, result{branch[i],
-			each.GetResponseRange(), each.GetResponsePut(), each.GetResponseDeleteRange()})
+	for i, response := range r.Txn().Responses {
+		results = append(results, result{branch[i], response.GetResponseRange(),
+			response.GetResponsePut(), response.GetResponseDeleteRange()})
 	}
 	return r.Txn().Header, results
 }
@@ -86,23 +86,23 @@ func resultsOf(op clientv3.Op, r clientv3.OpResponse) (*pb.ResponseHeader, []res
 // REQUIRES: writes ask for previous values. A get has one key, and no write of it follows in op.
 func (s *server) observeResponse(op clientv3.Op, response clientv3.OpResponse) int64 {
 	header, results := resultsOf(op, response)
-	var made changes
-	for _, each := range results {
-		switch key := each.op.KeyBytes(); {
-		case each.get != nil:
-			s.observeKey(key, header.Revision, first(each.get.Kvs))
-		case each.put != nil:
-			made.put(key, each.op.ValueBytes())
-			s.observeKey(key, header.Revision-1, each.put.PrevKv)
+	var written changes
+	for _, result := range results {
+		switch key := result.op.KeyBytes(); {
+		case result.get != nil:
+			s.observeKey(key, header.Revision, first(result.get.Kvs))
+		case result.put != nil:
+			written.put(key, result.op.ValueBytes())
+			s.observeKey(key, header.Revision-1, result.put.PrevKv)
 		default:
-			for _, previous := range each.remove.PrevKvs {
-				made.remove(previous.Key)
+			for _, previous := range result.remove.PrevKvs {
+				written.remove(previous.Key)
 				s.observeKey(previous.Key, header.Revision-1, previous)
 			}
 		}
 	}
-	if len(made) > 0 {
-		s.Observe(sequenceOfChanges, uint64(header.Revision), made.text())
+	if len(written) > 0 {
+		s.Observe(sequenceOfChanges, uint64(header.Revision), written.text())
 	}
 	return header.Revision
 }

@@ -48,8 +48,8 @@ func newStatusReader(core *etcdserver.EtcdServer, initial []ww.Member) *statusRe
 // missingLearners returns the initial learners that addFirstLearners has yet to add. Status already
 // lists them as members.
 func (r *statusReader) missingLearners() []*membership.Member {
-	return slices.DeleteFunc(slices.Clone(r.firstLearners), func(each *membership.Member) bool {
-		return (*r.members)[each.ID] != nil || (*r.removed)[each.ID]
+	return slices.DeleteFunc(slices.Clone(r.firstLearners), func(learner *membership.Member) bool {
+		return (*r.members)[learner.ID] != nil || (*r.removed)[learner.ID]
 	})
 }
 

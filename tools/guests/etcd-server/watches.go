@@ -103,8 +103,8 @@ func (w *watchStream) read() {
 		if response.WatchId != allWatches {
 			w.receive(w.watches[response.WatchId-1], response)
 		} else if !response.Canceled {
-			for _, each := range w.watches {
-				w.receive(each, response)
+			for _, watch := range w.watches {
+				w.receive(watch, response)
 			}
 		}
 		time.Sleep(time.Until(w.pausedUntil))
@@ -160,13 +160,13 @@ func (w *watchStream) deliver(to *watch, events []*mvccpb.Event) {
 //
 // A watch without a start revision must deliver all revisions after createdAt. It may deliver more:
 // etcd registers it at revision 7, applies a put, and then confirms the watch with revision 8.
-func (w *watchStream) subscriberOf(of *watch, next int64) *sim.Subscriber {
-	if of.subscriber == nil {
-		from := of.request.StartRevision
+func (w *watchStream) subscriberOf(watcher *watch, next int64) *sim.Subscriber {
+	if watcher.subscriber == nil {
+		from := watcher.request.StartRevision
 		if from == 0 {
-			from = min(next, of.createdAt+1)
+			from = min(next, watcher.createdAt+1)
 		}
-		of.subscriber = w.server.Subscribe(sequenceOfChanges, uint64(max(from, firstChange)))
+		watcher.subscriber = w.server.Subscribe(sequenceOfChanges, uint64(max(from, firstChange)))
 	}
-	return of.subscriber
+	return watcher.subscriber
 }

@@ -33,8 +33,8 @@ func encode(data []byte, m *pb.Message) []byte {
 	}
 	data = append(data, byNumbers)
 	data = appendNumber(data, m.Type)
-	for _, each := range [...]*uint64{m.To, m.From, m.Term, m.LogTerm, m.Index, m.Commit} {
-		data = appendNumber(data, each)
+	for _, field := range [...]*uint64{m.To, m.From, m.Term, m.LogTerm, m.Index, m.Commit} {
+		data = appendNumber(data, field)
 	}
 	data = appendBytes(data, m.Context)
 	data = binary.AppendUvarint(data, uint64(len(m.Entries)))

@@ -77,8 +77,8 @@ func (s *server) serveReads(reads []raft.ReadState) {
 	for _, read := range reads {
 		asker := binary.LittleEndian.Uint64(read.RequestCtx[16:])
 		s.require(asker == s.id, "a ReadState answers the request of another server")
-		s.retries = slices.DeleteFunc(s.retries, func(each retry) bool {
-			return bytes.Equal(each.context, read.RequestCtx)
+		s.retries = slices.DeleteFunc(s.retries, func(pending retry) bool {
+			return bytes.Equal(pending.context, read.RequestCtx)
 		})
 		id := binary.LittleEndian.Uint64(read.RequestCtx)
 		incarnation := binary.LittleEndian.Uint64(read.RequestCtx[8:])

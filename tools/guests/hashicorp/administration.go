@@ -43,9 +43,9 @@ func (s *server) transferTo(successor raft.Server) error {
 }
 
 func (s *server) transferToAnybody() error {
-	for _, each := range *serversOf(s.raft) {
-		if each.Suffrage == raft.Voter {
-			s.traffic.successors[each.ID] = true
+	for _, member := range *serversOf(s.raft) {
+		if member.Suffrage == raft.Voter {
+			s.traffic.successors[member.ID] = true
 		}
 	}
 	return s.transfer(s.raft.LeadershipTransfer)
@@ -99,8 +99,8 @@ func (s *server) beginChange(change ww.Change, plannedFrom uint64) raft.IndexFut
 
 // hasVote returns true if the server is a voter in the latest configuration, committed or not.
 func (s *server) hasVote(id uint64) bool {
-	return slices.ContainsFunc(*serversOf(s.raft), func(each raft.Server) bool {
-		return memberOf(each) == ww.Member{ID: id, Voter: 1}
+	return slices.ContainsFunc(*serversOf(s.raft), func(member raft.Server) bool {
+		return memberOf(member) == ww.Member{ID: id, Voter: 1}
 	})
 }
 

@@ -133,10 +133,10 @@ func (c *connections) await(k *call) ([]byte, error) {
 	return k.reply, k.err
 }
 
-func (c *connections) end(k *call, reply []byte, err error) {
-	k.reply, k.err = reply, err
-	c.open = slices.DeleteFunc(c.open, func(each *call) bool { return each == k })
-	close(k.ended)
+func (c *connections) end(finished *call, reply []byte, err error) {
+	finished.reply, finished.err = reply, err
+	c.open = slices.DeleteFunc(c.open, func(other *call) bool { return other == finished })
+	close(finished.ended)
 }
 
 // tend times out open calls, and asks about overdue replies, until no call is open. One polling

@@ -15,28 +15,28 @@ import (
 
 // encodeRequest returns the bytes of a request, followed by its place in a pipeline, if it has one.
 // For an InstallSnapshot, the caller appends the snapshot's data instead.
-func encodeRequest(at place, request any) []byte {
+func encodeRequest(slot place, request any) []byte {
 	data := sim.Encode(request)
-	if at != (place{}) {
-		for _, number := range at.numbers() {
+	if slot != (place{}) {
+		for _, number := range slot.numbers() {
 			data = binary.AppendUvarint(data, *number)
 		}
 	}
 	return data
 }
 
-func decodeRequest(message ww.Message) (rpc raft.RPC, at place) {
+func decodeRequest(message ww.Message) (rpc raft.RPC, slot place) {
 	rpc.Command = newRequest(message.Kind)
 	rest := sim.Decode(message.Data, rpc.Command)
 	if message.Kind == ww.InstallSnapshot {
 		rpc.Reader = bytes.NewReader(rest)
 	} else if len(rest) > 0 {
-		for _, number := range at.numbers() {
+		for _, number := range slot.numbers() {
 			value, size := binary.Uvarint(rest)
 			*number, rest = value, rest[size:]
 		}
 	}
-	return rpc, at
+	return rpc, slot
 }
 
 // The last byte of a reply says what precedes it.
@@ -78,9 +78,9 @@ func newRequest(kind ww.MessageKind) any {
 	return newPreVote()
 }
 
-func appendMessage(at place, a *raft.AppendEntriesRequest) ww.Message {
+func appendMessage(slot place, a *raft.AppendEntriesRequest) ww.Message {
 	index, term := lastEntryOf(a)
-	return ww.Message{Kind: ww.AppendEntries, Data: encodeRequest(at, a), Term: a.Term,
+	return ww.Message{Kind: ww.AppendEntries, Data: encodeRequest(slot, a), Term: a.Term,
 		Index: index, LastTerm: term, PrevIndex: a.PrevLogEntry, PrevTerm: a.PrevLogTerm,
 		CommitIndex: a.LeaderCommitIndex}
 }

@@ -24,8 +24,8 @@ func (s *server) callNeedlessly() {
 		return
 	}
 	member, leads := servers[rand.Intn(len(servers))], s.raft.State() == raft.Leader
-	isOnlyVoter := s.hasVote(s.ID) && !slices.ContainsFunc(servers, func(each raft.Server) bool {
-		return each.Suffrage == raft.Voter && idOf(each.ID) != s.ID
+	isOnlyVoter := s.hasVote(s.ID) && !slices.ContainsFunc(servers, func(other raft.Server) bool {
+		return other.Suffrage == raft.Voter && idOf(other.ID) != s.ID
 	})
 	refuses := func(change func() raft.Future) {
 		s.require(s.await(changeOfMembers, change) != nil, "an invalid change has succeeded")

@@ -24,9 +24,9 @@ type place struct {
 	Position uint64
 }
 
-func (at *place) numbers() [4]*uint64 {
-	return [...]*uint64{&at.Pipeline.From, &at.Pipeline.Incarnation, &at.Pipeline.Number,
-		&at.Position}
+func (p *place) numbers() [4]*uint64 {
+	return [...]*uint64{&p.Pipeline.From, &p.Pipeline.Incarnation, &p.Pipeline.Number,
+		&p.Position}
 }
 
 // pipeline implements raft.AppendPipeline, and blocks at the same depth as NetworkTransport's. A

@@ -57,7 +57,7 @@ func (s *server) await(name string, call func() raft.Future) error {
 	p, open := &s.promises, &openCall{name: name}
 	p.calls = append(p.calls, open)
 	err := call().Error()
-	p.calls = slices.DeleteFunc(p.calls, func(each *openCall) bool { return each == open })
+	p.calls = slices.DeleteFunc(p.calls, func(other *openCall) bool { return other == open })
 	return err
 }
 

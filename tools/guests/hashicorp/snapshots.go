@@ -56,8 +56,8 @@ func (s *snapshotStore) List() (list []*raft.SnapshotMeta, _ error) {
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return nil, err
 	}
-	for _, each := range s.all {
-		list = append(list, &each.SnapshotMeta)
+	for _, snapshot := range s.all {
+		list = append(list, &snapshot.SnapshotMeta)
 	}
 	return list, nil
 }
@@ -66,9 +66,9 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return nil, nil, err
 	}
-	for _, each := range s.all {
-		if each.ID() == id {
-			return &each.SnapshotMeta, io.NopCloser(bytes.NewReader(each.data)), nil
+	for _, snapshot := range s.all {
+		if snapshot.ID() == id {
+			return &snapshot.SnapshotMeta, io.NopCloser(bytes.NewReader(snapshot.data)), nil
 		}
 	}
 	return nil, nil, fmt.Errorf("there is no snapshot %s", id)

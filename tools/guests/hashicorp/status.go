@@ -52,8 +52,8 @@ func (s *server) matchIndexes(role ww.Role) []uint64 {
 		return nil
 	}
 	if ofVoters := matchIndexesOf(s.raft); ofVoters != nil { // nil just after the election
-		for i, each := range s.roster.servers {
-			matches[i] = max(matches[i], (*ofVoters)[each.ID])
+		for i, member := range s.roster.servers {
+			matches[i] = max(matches[i], (*ofVoters)[member.ID])
 		}
 	}
 	return matches
@@ -77,12 +77,12 @@ func (r *roster) follow(servers []raft.Server) {
 
 func (r *roster) replace(servers []raft.Server) {
 	known := map[raft.ServerID]uint64{}
-	for i, each := range r.servers {
-		known[each.ID] = r.matches[i]
+	for i, member := range r.servers {
+		known[member.ID] = r.matches[i]
 	}
 	*r = roster{servers: servers}
-	for _, each := range servers {
-		r.members = append(r.members, memberOf(each))
-		r.matches = append(r.matches, known[each.ID])
+	for _, member := range servers {
+		r.members = append(r.members, memberOf(member))
+		r.matches = append(r.matches, known[member.ID])
 	}
 }

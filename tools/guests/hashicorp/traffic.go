@@ -56,7 +56,7 @@ func (s *server) checkSuccessor(id raft.ServerID) {
 // because the library has prepared them before the address changed.
 func (s *server) checkAddress(id raft.ServerID, address raft.ServerAddress) {
 	const mostInARow = 10
-	isWrong := func(each raft.Server) bool { return each.ID == id && each.Address != address }
+	isWrong := func(member raft.Server) bool { return member.ID == id && member.Address != address }
 	counts := s.traffic.misaddressed
 	if counts[id]++; !s.promises.byLeaderCh || !slices.ContainsFunc(*serversOf(s.raft), isWrong) {
 		counts[id] = 0

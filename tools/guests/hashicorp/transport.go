@@ -103,10 +103,10 @@ func (t *transport) await(begun *call, reply any) error {
 }
 
 func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
-	rpc, at := decodeRequest(request)
-	if at != (place{}) {
-		inbox := t.inboxOf(at.Pipeline)
-		if !inbox.awaitTurn(at.Position, t.connections.timeout) {
+	rpc, slot := decodeRequest(request)
+	if slot != (place{}) {
+		inbox := t.inboxOf(slot.Pipeline)
+		if !inbox.awaitTurn(slot.Position, t.connections.timeout) {
 			return reply, false
 		}
 		defer inbox.endTurn()

@@ -53,16 +53,16 @@ var (
 
 // noteOrders notes a digest for each source, and sends it, so that the fingerprint has it too.
 func noteOrders(s *server) {
-	for _, each := range sources {
+	for _, source := range sources {
 		digest := fnv.New32()
-		each.run(func(result any) {
+		source.run(func(result any) {
 			fmt.Fprintln(digest, result)
 			garbage = make([]byte, 200)
 			if s.IsRecorded {
 				logLikeALibrary(result)
 			}
 		})
-		note(each.name, s.Seed, digest.Sum32())
+		note(source.name, s.Seed, digest.Sum32())
 		s.Send(s.peer(), ww.Message{Kind: ww.PlainMessage, Index: uint64(digest.Sum32())})
 	}
 	note("recorded", s.IsRecorded)
@@ -208,8 +208,8 @@ func reflectedMap(see func(any)) {
 	for i := 0; i < 100; i++ {
 		numbers.SetMapIndex(reflect.ValueOf(pointer(i)), reflect.ValueOf(i))
 	}
-	for each := numbers.MapRange(); each.Next(); {
-		see(each.Value().Int())
+	for iterator := numbers.MapRange(); iterator.Next(); {
+		see(iterator.Value().Int())
 	}
 }
 

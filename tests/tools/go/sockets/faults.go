@@ -61,12 +61,12 @@ func (p *pair) serverReads(text string) time.Duration {
 
 // texts returns those of the messages since the last call.
 func (p *pair) texts() string {
-	var all []string
-	for _, each := range p.sent {
-		all = append(all, each.text)
+	var lines []string
+	for _, packet := range p.sent {
+		lines = append(lines, packet.text)
 	}
 	p.sent = nil
-	return strings.Join(all, "; ")
+	return strings.Join(lines, "; ")
 }
 
 func atMost[T int | time.Duration](got, limit T) { equal(max(got, limit), limit) }
@@ -116,8 +116,8 @@ var partitions = []trial{
 			check(p.server.Close())
 		})
 		p.wait(time.Second)
-		for _, each := range p.sent {
-			p.post(each)
+		for _, packet := range p.sent {
+			p.post(packet)
 		}
 		p.run(1, func() {
 			check(p.listener.SetDeadline(time.Now().Add(time.Minute)))

@@ -19,10 +19,10 @@ func main() {
 		staysUnreached(os.Args[1])
 		return
 	}
-	for _, each := range cases {
-		fmt.Println(each.name)
+	for _, test := range cases {
+		fmt.Println(test.name)
 		var both sync.WaitGroup
-		server, client := each.sides("127.0.0.1")
+		server, client := test.sides("127.0.0.1")
 		both.Go(server)
 		both.Go(client)
 		both.Wait()

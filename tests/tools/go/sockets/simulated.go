@@ -24,20 +24,20 @@ func main() {
 		return
 	}
 	trials := slices.Concat(partitions, crashes, costs, machines)
-	for _, each := range trials {
-		fmt.Println(each.name)
+	for _, test := range trials {
+		fmt.Println(test.name)
 		p := newPair()
-		each.run(p)
+		test.run(p)
 		p.close()
 	}
-	for _, each := range cases {
-		fmt.Println(each.name)
-		each.simulate(newNetwork(0, faults{}), "127.0.0.1", 1)
-		each.simulate(newNetwork(0, faults{}), "n1", 1)
-		each.simulate(newNetwork(0, faults{}), "n1", 2)
+	for _, test := range cases {
+		fmt.Println(test.name)
+		test.simulate(newNetwork(0, faults{}), "127.0.0.1", 1)
+		test.simulate(newNetwork(0, faults{}), "n1", 1)
+		test.simulate(newNetwork(0, faults{}), "n1", 2)
 		for seed := range *seeds {
 			bad := faults{int(seed % 4 * 10), int(seed % 3 * 15), time.Millisecond << (seed % 10)}
-			each.simulate(newNetwork(seed, bad), "n1", 2)
+			test.simulate(newNetwork(seed, bad), "n1", 2)
 		}
 	}
 	fmt.Printf("%d trials and %d cases pass in the simulation, with the fingerprint %x\n",
@@ -52,8 +52,8 @@ func (c testCase) simulate(n *network, host string, clientID uint64) {
 	n.start(1, server)
 	n.run(clientID, client)
 	equal(len(n.sent) == 0, clientID == 1)
-	for _, each := range n.sent {
-		fmt.Fprint(fingerprint, each.arrival, each.text)
+	for _, packet := range n.sent {
+		fmt.Fprint(fingerprint, packet.arrival, packet.text)
 	}
 	n.close()
 }

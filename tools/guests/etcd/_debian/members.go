@@ -11,8 +11,8 @@ import (
 const maxID = 63
 
 func contains(ids []uint64, id uint64) bool {
-	for _, each := range ids {
-		if each == id {
+	for _, member := range ids {
+		if member == id {
 			return true
 		}
 	}

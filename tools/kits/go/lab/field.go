@@ -11,27 +11,27 @@ import (
 type field struct {
 	name  string // such as "log.entries[0].Term"
 	steps []int  // a position in a struct, or 0 in a slice
-	of    reflect.Type
+	typ   reflect.Type
 }
 
 // fieldsIn lists the fields of a struct, with those first that are least nested.
 func fieldsIn(outer reflect.Type) (fields []field) {
 	const deepest = 4
-	for open := []field{{of: outer}}; len(open) > 0; open = open[1:] {
+	for open := []field{{typ: outer}}; len(open) > 0; open = open[1:] {
 		f := open[0]
-		for f.of.Kind() == reflect.Pointer {
-			f.of = f.of.Elem()
+		for f.typ.Kind() == reflect.Pointer {
+			f.typ = f.typ.Elem()
 		}
-		if f.of.Kind() != reflect.Struct {
+		if f.typ.Kind() != reflect.Struct {
 			fields = append(fields, f)
 		}
-		if len(f.steps) == deepest || f.of == reflect.TypeOf(Persister{}) {
+		if len(f.steps) == deepest || f.typ == reflect.TypeOf(Persister{}) {
 			continue
-		} else if f.of.Kind() == reflect.Slice {
-			open = append(open, f.inner("[0]", 0, f.of.Elem()))
+		} else if f.typ.Kind() == reflect.Slice {
+			open = append(open, f.inner("[0]", 0, f.typ.Elem()))
 		}
-		for i := 0; f.of.Kind() == reflect.Struct && i < f.of.NumField(); i++ {
-			open = append(open, f.inner("."+f.of.Field(i).Name, i, f.of.Field(i).Type))
+		for i := 0; f.typ.Kind() == reflect.Struct && i < f.typ.NumField(); i++ {
+			open = append(open, f.inner("."+f.typ.Field(i).Name, i, f.typ.Field(i).Type))
 		}
 	}
 	return fields
@@ -39,19 +39,19 @@ func fieldsIn(outer reflect.Type) (fields []field) {
 
 // fieldNamed returns the zero field if there is none.
 func fieldNamed(fields []field, name string) field {
-	for _, each := range fields {
-		if each.name == name {
-			return each
+	for _, candidate := range fields {
+		if candidate.name == name {
+			return candidate
 		}
 	}
 	return field{}
 }
 
-func (f field) inner(name string, step int, of reflect.Type) field {
+func (f field) inner(name string, step int, typ reflect.Type) field {
 	if f.name == "" && name[0] == '.' {
 		name = name[1:]
 	}
-	return field{f.name + name, append(append([]int(nil), f.steps...), step), of}
+	return field{f.name + name, append(append([]int(nil), f.steps...), step), typ}
 }
 
 // in returns the field's value, or the zero Value behind a nil pointer or an empty slice.
@@ -96,15 +96,15 @@ func (f field) number(object reflect.Value, term int) int {
 // partsOfEntry returns the term and the command within the elements of a slice. It returns false if
 // this field is no log.
 func (f field) partsOfEntry() (term, command field, isLog bool) {
-	if f.of == nil || f.of.Kind() != reflect.Slice {
+	if f.typ == nil || f.typ.Kind() != reflect.Slice {
 		return term, command, false
 	}
-	for _, each := range fieldsIn(f.of.Elem()) {
-		if each.of.Kind() == reflect.Interface && command.of == nil {
-			command = each
-		} else if hasInName(each.name, "term") && term.of == nil {
-			term = each
+	for _, part := range fieldsIn(f.typ.Elem()) {
+		if part.typ.Kind() == reflect.Interface && command.typ == nil {
+			command = part
+		} else if hasInName(part.name, "term") && term.typ == nil {
+			term = part
 		}
 	}
-	return term, command, term.of != nil && command.of != nil
+	return term, command, term.typ != nil && command.typ != nil
 }

@@ -50,8 +50,8 @@ func (s Status) vote() uint64 {
 
 // Log is a view of a solution's entries.
 type Log struct {
-	length int
-	at     func(position int) (term int, command any)
+	length   int
+	fieldsAt func(position int) (term int, command any)
 }
 
 // LogOf returns a view of entries of any type.
@@ -62,7 +62,7 @@ func LogOf[E any](entries []E, fields func(E) (term int, command any)) Log {
 // entry returns the entry at a position. Whitewater's commands are strings that aren't empty, so
 // any other command counts as a no-op of the solution.
 func (l Log) entry(position int) ww.Entry {
-	term, command := l.at(position)
+	term, command := l.fieldsAt(position)
 	if text, ok := command.(string); ok && text != "" {
 		return ww.Entry{Term: uint64(term), Data: []byte(text)}
 	}

@@ -38,12 +38,13 @@ func positionOf(message reflect.Type, name string) (position []int) {
 	if exact, ok := message.FieldByName(name); ok {
 		return exact.Index
 	}
-	for _, each := range reflect.VisibleFields(message) {
-		if words, ok := otherNames[name]; ok && each.IsExported() && hasInName(each.Name, words) {
+	for _, candidate := range reflect.VisibleFields(message) {
+		words, ok := otherNames[name]
+		if ok && candidate.IsExported() && hasInName(candidate.Name, words) {
 			if position != nil {
 				return nil
 			}
-			position = each.Index
+			position = candidate.Index
 		}
 	}
 	return position

@@ -148,7 +148,7 @@ func (l Log) has(position int, saved ww.Entry) bool {
 	if position >= l.length {
 		return false
 	}
-	term, command := l.at(position)
+	term, command := l.fieldsAt(position)
 	text, _ := command.(string)
 	return saved.Term == uint64(term) && string(saved.Data) == text
 }

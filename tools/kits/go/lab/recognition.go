@@ -119,9 +119,9 @@ func (r *recognizer) recognizeSnapshots(samples []sample) {
 	}
 	hasChanged := func(f field) bool { return first.values[f.name] != r.snapshot.values[f.name] }
 	index := r.choose(lastIncludedIndex, "", samples, func(f field, s sample) bool {
-		each := shift(f.name, s)
-		return hasChanged(f) && each == shift(f.name, first) &&
-			(each == r.IndexShift || each == r.IndexShift-1)
+		offset := shift(f.name, s)
+		return hasChanged(f) && offset == shift(f.name, first) &&
+			(offset == r.IndexShift || offset == r.IndexShift-1)
 	})
 	r.choose(lastIncludedTerm, "term|epoch", samples, func(f field, s sample) bool {
 		return hasChanged(f) && s.values[f.name] == r.snapshot.term
@@ -145,8 +145,8 @@ func (r *recognizer) choose(variable, words string, samples []sample,
 	usualName := `(^|\.)` + strings.Replace(variable, votedFor, "voted?(for|to)?", 1) + "$"
 	for _, f := range r.fields {
 		count := 0
-		for _, each := range samples {
-			if fits(f, each) {
+		for _, taken := range samples {
+			if fits(f, taken) {
 				count++
 			}
 		}

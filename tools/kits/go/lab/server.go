@@ -83,8 +83,8 @@ func (s *server) canSnapshotAt(index uint64) bool {
 	} else if s.applied.Index == s.applied.CommandIndex {
 		return true
 	}
-	for each := index; each < s.applied.Index; each++ {
-		if s.disk.saved.isNoop(each) {
+	for later := index; later < s.applied.Index; later++ {
+		if s.disk.saved.isNoop(later) {
 			return false
 		}
 	}

@@ -179,8 +179,8 @@ func (t *trial) sampleOf(s *trialServer, leader int) sample {
 	taken := sample{values: map[string]int{}, leader: leader, commands: t.commands,
 		hasSnapshot: t.snapshot != nil}
 	taken.term, taken.isLeader = s.raft.GetState()
-	for _, each := range t.fields {
-		taken.values[each.name] = each.number(reflect.ValueOf(s.raft), taken.term)
+	for _, candidate := range t.fields {
+		taken.values[candidate.name] = candidate.number(reflect.ValueOf(s.raft), taken.term)
 	}
 	return taken
 }

@@ -212,9 +212,10 @@ func TestEncodeRefusesTwoTypesOfOneName(t *testing.T) {
 }
 
 func TestCodecNamesItsMisuse(t *testing.T) {
-	type request struct{ at unsafe.Pointer }
+	type request struct{ address unsafe.Pointer }
 	somewhere := unsafe.Pointer(t)
-	expectPanic(t, "sim.request.at can't hold a unsafe.P", func() { Encode(request{somewhere}) })
+	expectPanic(t, "sim.request.address can't hold a unsafe.P",
+		func() { Encode(request{somewhere}) })
 	expectPanic(t, "can't hold a unsafe.Pointer", func() { Encode([]unsafe.Pointer{somewhere}) })
 	expectPanic(t, "can't hold a reflect.", func() { Encode([]any{reflect.TypeOf([]int{})}) })
 	expectPanic(t, "a nil *sim.tree", func() { Encode((*tree)(nil)) })

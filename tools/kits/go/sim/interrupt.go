@@ -64,9 +64,9 @@ func (l *library) lookUp(pc uintptr) bool {
 	isInside, ok := l.places[pc]
 	if !ok {
 		name := packageOf(frameAt(pc).Function) + "/"
-		for _, each := range l.paths {
-			isInside = isInside || strings.HasPrefix(name, each+"/") ||
-				strings.HasPrefix(importPathOf(name), each+"/")
+		for _, root := range l.paths {
+			isInside = isInside || strings.HasPrefix(name, root+"/") ||
+				strings.HasPrefix(importPathOf(name), root+"/")
 		}
 		l.places[pc] = isInside
 	}

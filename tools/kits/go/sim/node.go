@@ -152,8 +152,8 @@ func (n *Node) Leave() {
 func (n *Node) Write(line []byte) (int, error) {
 	n.lastLine = append(n.lastLine[:0], line...)
 	if n.IsRecorded && n.library.isWhole {
-		for _, each := range bytes.Split(bytes.TrimSpace(line), []byte{'\n'}) {
-			_, _ = n.harness.Write(each)
+		for _, singleLine := range bytes.Split(bytes.TrimSpace(line), []byte{'\n'}) {
+			_, _ = n.harness.Write(singleLine)
 		}
 	} else if n.IsRecorded {
 		return n.harness.Write(line)

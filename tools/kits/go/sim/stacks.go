@@ -49,7 +49,7 @@ func (d *driver) Stacks() string {
 	nextTick := d.clock.epoch + int64(d.clock.toWorld(d.status.NextTick))
 	knowsTime := d.status.NextTick != 0 && time.Duration(nextTick-d.now) <= 2*d.ElectionTimeoutMax
 	groups := map[string]*goroutineGroup{}
-	var all []*goroutineGroup
+	var sorted []*goroutineGroup
 	d.world.Visit(func(state string, since int64, stack []uintptr) {
 		places := placesOf(stack)
 		if knowsTime && time.Duration(d.now-since) <= d.ElectionTimeoutMax || len(places) == 0 {
@@ -58,22 +58,22 @@ func (d *driver) Stacks() string {
 		key := fmt.Sprint(state, places)
 		if groups[key] == nil {
 			groups[key] = &goroutineGroup{strings.TrimSuffix(state, " (durable)"), places, 0, since}
-			all = append(all, groups[key])
+			sorted = append(sorted, groups[key])
 		}
 		if groups[key].count++; since < groups[key].since {
 			groups[key].since = since
 		}
 	})
-	sort.Slice(all, func(i, j int) bool {
-		a, b := all[i], all[j]
+	sort.Slice(sorted, func(i, j int) bool {
+		a, b := sorted[i], sorted[j]
 		if a.isSuspect() != b.isSuspect() {
 			return a.isSuspect()
 		}
 		return a.since < b.since || a.since == b.since && fmt.Sprint(*a) < fmt.Sprint(*b)
 	})
 	text := ""
-	for _, each := range all {
-		text += each.describe(d.clock.fromWorld(time.Duration(d.now - each.since)))
+	for _, group := range sorted {
+		text += group.describe(d.clock.fromWorld(time.Duration(d.now - group.since)))
 	}
 	return text
 }

@@ -110,9 +110,9 @@ func moduleOf(name string) string {
 		name = info.Path
 	}
 	longest := ""
-	for _, each := range append(info.Deps, &info.Main) {
-		if strings.HasPrefix(name+"/", each.Path+"/") && len(each.Path) > len(longest) {
-			longest = each.Path
+	for _, module := range append(info.Deps, &info.Main) {
+		if strings.HasPrefix(name+"/", module.Path+"/") && len(module.Path) > len(longest) {
+			longest = module.Path
 		}
 	}
 	if longest == "" {

@@ -40,8 +40,8 @@ var process struct {
 
 func initializePackages(initialize func(), environment []string) {
 	var seed uint64
-	for _, each := range environment {
-		if name, value, _ := strings.Cut(each, "="); name == "WHITEWATER_START_SEED" {
+	for _, variable := range environment {
+		if name, value, _ := strings.Cut(variable, "="); name == "WHITEWATER_START_SEED" {
 			seed, _ = strconv.ParseUint(value, 10, 64)
 		}
 	}

@@ -20,14 +20,14 @@ func VersionOf(module string) string {
 	if checkoutVersion != "" || !ok {
 		return checkoutVersion
 	}
-	for _, each := range append(info.Deps, &info.Main) {
-		if each.Path != module {
+	for _, dependency := range append(info.Deps, &info.Main) {
+		if dependency.Path != module {
 			continue
 		}
-		if each.Replace != nil {
-			each = each.Replace
+		if dependency.Replace != nil {
+			dependency = dependency.Replace
 		}
-		return strings.TrimPrefix(each.Version, "v")
+		return strings.TrimPrefix(dependency.Version, "v")
 	}
 	return ""
 }

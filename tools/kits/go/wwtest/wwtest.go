@@ -83,9 +83,9 @@ func build(search Search, adapter string) error {
 	defer b.Close()
 	// `go test` reuses a cached result unless a file that the test has looked at has changed. So
 	// list the folders of the adapter's packages and of the scenarios.
-	for _, each := range b.Packages {
-		if !each.Standard {
-			_, _ = os.ReadDir(each.Dir)
+	for _, pkg := range b.Packages {
+		if !pkg.Standard {
+			_, _ = os.ReadDir(pkg.Dir)
 		}
 	}
 	for _, scenario := range search.Scenarios {

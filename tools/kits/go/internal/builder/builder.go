@@ -128,8 +128,8 @@ func (b *Build) provideModule() error {
 }
 
 func (b *Build) imports(path string) bool {
-	for _, each := range b.Packages {
-		if each.ImportPath == path {
+	for _, pkg := range b.Packages {
+		if pkg.ImportPath == path {
 			return true
 		}
 	}
@@ -139,9 +139,9 @@ func (b *Build) imports(path string) bool {
 // hasWeakPointers returns true if a package outside of the standard library imports "weak". Go's
 // own packages don't count, because their callers can't tell when an object is collected.
 func (b *Build) hasWeakPointers() bool {
-	for _, each := range b.Packages {
-		for _, path := range each.Imports {
-			if path == "weak" && !each.Standard {
+	for _, pkg := range b.Packages {
+		for _, path := range pkg.Imports {
+			if path == "weak" && !pkg.Standard {
 				return true
 			}
 		}

@@ -32,27 +32,27 @@ const (
 // solution that imports neither, and uses package lab directly.
 func (b *Build) replaceCourse() error {
 	var rpcs, disks int
-	for _, each := range b.Packages {
-		if each.Standard || each.ImportPath == "whitewater/lab" {
+	for _, pkg := range b.Packages {
+		if pkg.Standard || pkg.ImportPath == "whitewater/lab" {
 			continue
 		}
-		for _, name := range each.GoFiles {
+		for _, name := range pkg.GoFiles {
 			if name == "persister.go" {
 				// The course's type stays under another name, because some students add their own
 				// functions to this file.
-				file := filepath.Join(each.Dir, name)
+				file := filepath.Join(pkg.Dir, name)
 				text, _ := b.files.read(file) // `go list` has just read it
 				b.files[file] = strings.ReplaceAll(text, "Persister", "PersisterOfCourse")
-				b.files[file+"_stand_in.go"] = "package " + each.Name + diskFile
+				b.files[file+"_stand_in.go"] = "package " + pkg.Name + diskFile
 				disks++
 			}
 		}
-		if each.Name != "labrpc" {
+		if pkg.Name != "labrpc" {
 			continue
 		}
 		rpcs++
-		b.files[filepath.Join(each.Dir, "whitewater.go")] = "package labrpc" + rpcFile
-		if err := b.replaceCalls(each.Dir); err != nil {
+		b.files[filepath.Join(pkg.Dir, "whitewater.go")] = "package labrpc" + rpcFile
+		if err := b.replaceCalls(pkg.Dir); err != nil {
 			return err
 		}
 	}

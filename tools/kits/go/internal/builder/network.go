@@ -54,8 +54,8 @@ var networkHooks = []hook{
 
 func (b *Build) changeNetwork() error {
 	b.tags += ",whitewater_network"
-	for _, each := range networkHooks {
-		if err := b.files.apply(b.toolchain.source(), each); err != nil {
+	for _, patch := range networkHooks {
+		if err := b.files.apply(b.toolchain.source(), patch); err != nil {
 			return fmt.Errorf("%s can't simulate TCP, because %v\n"+
 				"Use Go 1.%d to 1.%d, or update Whitewater.",
 				b.toolchain.GOVERSION, err, oldestGo, newestGo)

@@ -23,8 +23,8 @@ func folderWith(t *testing.T, names ...string) string {
 
 func TestHooksAddUpAndLeaveTheFileAlone(t *testing.T) {
 	folder, files := folderWith(t, "one.go"), overlay{}
-	for _, each := range []hook{{"*.go", "func a(…{", "@ first();"}, {"one.go", "(y int)", "()"}} {
-		if err := files.apply(folder, each); err != nil {
+	for _, patch := range []hook{{"*.go", "func a(…{", "@ first();"}, {"one.go", "(y int)", "()"}} {
+		if err := files.apply(folder, patch); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -63,8 +63,8 @@ func TestHooksFitThisGoAndAddNoLine(t *testing.T) {
 		t.Skip(err)
 	}
 	files := overlay{}
-	for _, each := range append(append([]hook{hookForCoverage}, hooks...), hooksForSpeed...) {
-		if err := files.apply(installed.source(), each); err != nil {
+	for _, patch := range append(append([]hook{hookForCoverage}, hooks...), hooksForSpeed...) {
+		if err := files.apply(installed.source(), patch); err != nil {
 			t.Error(err)
 		}
 	}

@@ -44,8 +44,8 @@ func (b *Build) changeRuntime() error {
 // attempt shows all that a new version of Go needs.
 func (b *Build) applyHooks() error {
 	var failures []string
-	for _, each := range hooks {
-		if err := b.files.apply(b.toolchain.source(), each); err != nil {
+	for _, patch := range hooks {
+		if err := b.files.apply(b.toolchain.source(), patch); err != nil {
 			failures = append(failures, err.Error())
 		}
 	}
@@ -53,8 +53,8 @@ func (b *Build) applyHooks() error {
 		return fmt.Errorf("these hooks don't fit its source:\n%s",
 			Indent(strings.Join(failures, "\n")))
 	}
-	for _, each := range hooksForSpeed {
-		_ = b.files.apply(b.toolchain.source(), each)
+	for _, patch := range hooksForSpeed {
+		_ = b.files.apply(b.toolchain.source(), patch)
 	}
 	return nil
 }

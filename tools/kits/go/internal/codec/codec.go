@@ -71,25 +71,25 @@ type (
 
 // A coder handles the values of one type.
 type coder struct {
-	of     reflect.Type
+	typ    reflect.Type
 	name   string // empty until a value of this type is found in an interface
 	encode encoder
 	decode decoder
 }
 
-func (c *coder) at(value unsafe.Pointer) reflect.Value { return reflect.NewAt(c.of, value).Elem() }
+func (c *coder) at(value unsafe.Pointer) reflect.Value { return reflect.NewAt(c.typ, value).Elem() }
 
-func (c *coder) clear(value unsafe.Pointer) { c.at(value).Set(reflect.Zero(c.of)) }
+func (c *coder) clear(value unsafe.Pointer) { c.at(value).Set(reflect.Zero(c.typ)) }
 
 func (c *coder) decodeNew(in []byte) (value reflect.Value, rest []byte) {
-	pointer := reflect.New(c.of)
+	pointer := reflect.New(c.typ)
 	return pointer.Elem(), c.decode(in, pointer.UnsafePointer())
 }
 
 func (c *Codec) coderOf(t reflect.Type) *coder {
 	self := c.coders[t]
 	if self == nil {
-		self = &coder{of: t}
+		self = &coder{typ: t}
 		c.coders[t] = self // register it before filling it in, because a type may contain itself
 		self.encode, self.decode = c.choose(self)
 	}
@@ -97,11 +97,11 @@ func (c *Codec) coderOf(t reflect.Type) *coder {
 }
 
 func (c *Codec) choose(self *coder) (encoder, decoder) {
-	switch self.of.Kind() {
+	switch self.typ.Kind() {
 	case reflect.String:
 		return encodeString, decodeString
 	case reflect.Array:
-		return c.forArray(self.of)
+		return c.forArray(self.typ)
 	case reflect.Complex128:
 		return c.forArray(reflect.TypeOf([2]float64{}))
 	case reflect.Slice:
@@ -119,7 +119,7 @@ func (c *Codec) choose(self *coder) (encoder, decoder) {
 	case reflect.UnsafePointer:
 		return forZeroOnly(self, "a message")
 	default:
-		return forNumber(self.of)
+		return forNumber(self.typ)
 	}
 }
 
@@ -128,7 +128,7 @@ func (c *Codec) choose(self *coder) (encoder, decoder) {
 func forZeroOnly(self *coder, place string) (encoder, decoder) {
 	encode := func(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 		if !self.at(value).IsZero() {
-			panic(fmt.Sprintf("sim.Encode: %s can't hold a %v", place, self.of))
+			panic(fmt.Sprintf("sim.Encode: %s can't hold a %v", place, self.typ))
 		}
 		return out
 	}

@@ -11,14 +11,14 @@ import (
 )
 
 func (c *coder) encodeEach(out []byte, first unsafe.Pointer, count int, path cycleCheck) []byte {
-	for i, size := 0, int(c.of.Size()); i < count; i++ {
+	for i, size := 0, int(c.typ.Size()); i < count; i++ {
 		out = c.encode(out, unsafe.Add(first, i*size), path)
 	}
 	return out
 }
 
 func (c *coder) decodeEach(in []byte, first unsafe.Pointer, count int) []byte {
-	for i, size := 0, int(c.of.Size()); i < count; i++ {
+	for i, size := 0, int(c.typ.Size()); i < count; i++ {
 		in = c.decode(in, unsafe.Add(first, i*size))
 	}
 	return in
@@ -42,8 +42,8 @@ type slice struct {
 }
 
 func (c *Codec) forSlice(self *coder) (encoder, decoder) {
-	element := c.coderOf(self.of.Elem())
-	holdsBytes := element.of.Kind() == reflect.Uint8
+	element := c.coderOf(self.typ.Elem())
+	holdsBytes := element.typ.Kind() == reflect.Uint8
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		s := (*slice)(value)
 		if s.first == nil || s.length == 0 && c == LikeGob {
@@ -67,7 +67,7 @@ func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 			return rest
 		}
 		length := int(header - 1)
-		first := reflect.MakeSlice(self.of, length, length).UnsafePointer()
+		first := reflect.MakeSlice(self.typ, length, length).UnsafePointer()
 		*(*slice)(value) = slice{first, length, length}
 		return element.decodeEach(in, first, length)
 	}
@@ -75,19 +75,19 @@ func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 }
 
 func (c *Codec) forMap(self *coder) (encoder, decoder) {
-	keys, elements := c.coderOf(self.of.Key()), c.coderOf(self.of.Elem())
+	keys, elements := c.coderOf(self.typ.Key()), c.coderOf(self.typ.Elem())
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		m := self.at(value)
 		if m.IsNil() {
 			return append(out, 0)
 		}
 		path = path.enter(self, m.UnsafePointer(), m.Len())
-		key, element := reflect.New(keys.of).Elem(), reflect.New(elements.of).Elem()
+		key, element := reflect.New(keys.typ).Elem(), reflect.New(elements.typ).Elem()
 		pairs := make([]string, 0, m.Len())
 		var pair []byte
-		for each := m.MapRange(); each.Next(); {
-			key.SetIterKey(each)
-			element.SetIterValue(each)
+		for iterator := m.MapRange(); iterator.Next(); {
+			key.SetIterKey(iterator)
+			element.SetIterValue(iterator)
 			pair = keys.encode(pair[:0], addressOf(key), path)
 			pair = elements.encode(pair, addressOf(element), path)
 			pairs = append(pairs, string(pair))
@@ -101,7 +101,7 @@ func (c *Codec) forMap(self *coder) (encoder, decoder) {
 			self.clear(value)
 			return in
 		}
-		m := reflect.MakeMap(self.of)
+		m := reflect.MakeMap(self.typ)
 		for left := header - 1; left > 0; left-- {
 			var key, element reflect.Value
 			key, in = keys.decodeNew(in)

@@ -27,7 +27,7 @@ type reference struct {
 func (t cycleCheck) enter(self *coder, target unsafe.Pointer, length int) cycleCheck {
 	here := reference{self, target, length}
 	if here == t.mark {
-		panic(fmt.Sprintf("sim.Encode: a message can't hold a %v that contains itself", self.of))
+		panic(fmt.Sprintf("sim.Encode: a message can't hold a %v that contains itself", self.typ))
 	}
 	t.depth++
 	if isPowerOfTwo := t.depth&(t.depth-1) == 0; isPowerOfTwo {
@@ -37,7 +37,7 @@ func (t cycleCheck) enter(self *coder, target unsafe.Pointer, length int) cycleC
 }
 
 func (c *Codec) forPointer(self *coder) (encoder, decoder) {
-	element := c.coderOf(self.of.Elem())
+	element := c.coderOf(self.typ.Elem())
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		target := *(*unsafe.Pointer)(value)
 		if target == nil {
@@ -52,7 +52,7 @@ func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 			*target = nil
 			return in
 		}
-		*target = reflect.New(element.of).UnsafePointer()
+		*target = reflect.New(element.typ).UnsafePointer()
 		return element.decode(in, *target)
 	}
 	return encode, decode
@@ -82,7 +82,7 @@ func (c *Codec) forInterface(self *coder) (encoder, decoder) {
 		}
 		actual := c.byName[string(name)]
 		if actual == nil {
-			panic(fmt.Sprintf("sim.Decode: the data holds no %v%s", self.of, checkTheType))
+			panic(fmt.Sprintf("sim.Decode: the data holds no %v%s", self.typ, checkTheType))
 		}
 		content, in := actual.decodeNew(in)
 		self.at(value).Set(content)
@@ -95,13 +95,13 @@ func (c *Codec) forInterface(self *coder) (encoder, decoder) {
 // panics if two types have the same name, as when two functions each declare one. Numbering them
 // would make the bytes depend on the earlier runs in this process.
 func (c *Codec) register(actual *coder) {
-	named := actual.of
+	named := actual.typ
 	for named.Name() == "" && (named.Kind() == reflect.Pointer || named.Kind() == reflect.Slice) {
 		named = named.Elem()
 	}
-	name := named.PkgPath() + actual.of.String()
+	name := named.PkgPath() + actual.typ.String()
 	if c.byName[name] != nil {
-		panic(fmt.Sprintf("sim.Encode: interfaces hold two types named %v; rename one", actual.of))
+		panic(fmt.Sprintf("sim.Encode: interfaces hold two types named %v; rename one", actual.typ))
 	}
 	actual.name = name
 	c.byName[name] = actual

@@ -12,7 +12,7 @@ import (
 )
 
 func (c *Codec) forStruct(self *coder) (encoder, decoder) {
-	switch t := self.of; {
+	switch t := self.typ; {
 	case t.ConvertibleTo(reflect.TypeOf(time.Time{})):
 		return encodeTime, decodeTime
 	case marshalsItself(t):
@@ -36,19 +36,19 @@ type field struct {
 func (c *Codec) forFields(t reflect.Type) (encoder, decoder) {
 	var fields []field
 	for i := 0; i < t.NumField(); i++ {
-		if each := t.Field(i); c.sends(each) {
-			fields = append(fields, field{c.coderOfField(t, each), each.Offset})
+		if member := t.Field(i); c.sends(member) {
+			fields = append(fields, field{c.coderOfField(t, member), member.Offset})
 		}
 	}
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
-		for _, each := range fields {
-			out = each.encode(out, unsafe.Add(value, each.offset), path)
+		for _, member := range fields {
+			out = member.encode(out, unsafe.Add(value, member.offset), path)
 		}
 		return out
 	}
 	decode := func(in []byte, value unsafe.Pointer) []byte {
-		for _, each := range fields {
-			in = each.decode(in, unsafe.Add(value, each.offset))
+		for _, member := range fields {
+			in = member.decode(in, unsafe.Add(value, member.offset))
 		}
 		return in
 	}
@@ -72,7 +72,7 @@ func (c *Codec) coderOfField(owner reflect.Type, f reflect.StructField) *coder {
 	if f.Type.Kind() != reflect.UnsafePointer {
 		return c.coderOf(f.Type)
 	}
-	self := &coder{of: f.Type}
+	self := &coder{typ: f.Type}
 	self.encode, self.decode = forZeroOnly(self, fmt.Sprintf("the field %v.%s", owner, f.Name))
 	return self
 }

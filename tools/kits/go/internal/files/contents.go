@@ -113,8 +113,8 @@ func (d *Disk) transfer(call uintptr, node *inode, data []byte, offset int64) (u
 
 func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
 	var data []byte
-	for _, each := range c.vectors(1) {
-		data = append(data, unsafe.Slice(each.Base, each.Len)...)
+	for _, vector := range c.vectors(1) {
+		data = append(data, unsafe.Slice(vector.Base, vector.Len)...)
 	}
 	flags := file.flags
 	if c.Number == sysPwritev2 {
@@ -134,8 +134,8 @@ func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
 
 func (d *Disk) readVectors(c *Call, file *openFile) (total uintptr, _ errno) {
 	position := file.positionForVectors(c)
-	for _, each := range c.vectors(1) {
-		count, err := d.read(file, unsafe.Slice(each.Base, each.Len), position)
+	for _, vector := range c.vectors(1) {
+		count, err := d.read(file, unsafe.Slice(vector.Base, vector.Len), position)
 		if err != 0 {
 			return 0, err
 		}
@@ -160,10 +160,10 @@ func (d *Disk) truncate(file *openFile, size int64) errno {
 	return d.resize(file.node, size)
 }
 
-func (d *Disk) truncatePath(c Call, at resolvedPath) (uintptr, errno) {
-	descriptor, err := d.openAt(at, syscall.O_WRONLY)
+func (d *Disk) truncatePath(c Call, target resolvedPath) (uintptr, errno) {
+	descriptor, err := d.openAt(target, syscall.O_WRONLY)
 	if err == 0 {
-		err = d.resize(at.node, c.offset(1))
+		err = d.resize(target.node, c.offset(1))
 		d.close(descriptor)
 	}
 	return 0, err

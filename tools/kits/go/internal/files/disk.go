@@ -88,8 +88,8 @@ func (d *Disk) Close() {
 			file.node.release()
 		}
 	}
-	for _, each := range d.mappings {
-		syscall.RawSyscall(syscall.SYS_MUNMAP, each.begin, each.end-each.begin, 0)
+	for _, region := range d.mappings {
+		syscall.RawSyscall(syscall.SYS_MUNMAP, region.begin, region.end-region.begin, 0)
 	}
 	d.descriptors, d.mappings = nil, nil
 }

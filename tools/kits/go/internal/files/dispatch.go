@@ -82,8 +82,8 @@ var exists = answers(0)
 
 // answers returns a handler that has the same result for each file that exists.
 func answers(err errno) func(*Disk, Call, resolvedPath) (uintptr, errno) {
-	return func(_ *Disk, _ Call, at resolvedPath) (uintptr, errno) {
-		if at.node == nil {
+	return func(_ *Disk, _ Call, target resolvedPath) (uintptr, errno) {
+		if target.node == nil {
 			return 0, syscall.ENOENT
 		}
 		return 0, err
@@ -191,16 +191,16 @@ func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 }
 
 func (d *Disk) answerForPath(c Call, kind pathCall) (uintptr, errno) {
-	at, err := d.resolve(&c, kind.path)
+	target, err := d.resolve(&c, kind.path)
 	switch {
 	case err != 0:
 		return 0, err
-	case at.isOutside():
+	case target.isOutside():
 		return d.answerOutside(&c)
 	case kind.handle == nil:
-		return d.refuseOn(kind.name, Folder+at.path())
-	case kind.effect == reads && at.node == nil:
+		return d.refuseOn(kind.name, Folder+target.path())
+	case kind.effect == reads && target.node == nil:
 		return 0, syscall.ENOENT
 	}
-	return kind.handle(d, c, at)
+	return kind.handle(d, c, target)
 }

@@ -50,28 +50,28 @@ func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 // answerForMemory handles a call whose first arguments are an address and a size.
 func (d *Disk) answerForMemory(c *Call) (uintptr, errno) {
 	begin, end := c.word(0), endOfPages(c.word(0), c.word(1))
-	var found mapping
-	for _, each := range d.mappings {
-		if each.begin < end && begin < each.end && !found.isShared {
-			found = each
+	var old mapping
+	for _, region := range d.mappings {
+		if region.begin < end && begin < region.end && !old.isShared {
+			old = region
 		}
 	}
 	protects := c.Number == syscall.SYS_MPROTECT || c.Number == sysPkeyMprotect
 	switch how := c.integer(2); {
-	case !found.isShared:
+	case !old.isShared:
 	case protects && how&syscall.PROT_WRITE != 0:
-		return d.refuseOn("mprotect with PROT_WRITE", found.file.path)
+		return d.refuseOn("mprotect with PROT_WRITE", old.file.path)
 	case c.Number == syscall.SYS_MADVISE && how == syscall.MADV_REMOVE:
-		return d.refuseOn("madvise with MADV_REMOVE", found.file.path)
-	case c.Number == syscall.SYS_MSYNC && how&syscall.MS_SYNC != 0 && found.file.canWrite():
-		return 0, d.sync(found.file.node, ww.SyncData)
+		return d.refuseOn("madvise with MADV_REMOVE", old.file.path)
+	case c.Number == syscall.SYS_MSYNC && how&syscall.MS_SYNC != 0 && old.file.canWrite():
+		return 0, d.sync(old.file.node, ww.SyncData)
 	}
 	result, err := c.Pass()
 	if err == 0 && c.Number == syscall.SYS_MUNMAP {
 		d.forget(begin, end)
-	} else if err == 0 && c.Number == syscall.SYS_MREMAP && found.file != nil {
+	} else if err == 0 && c.Number == syscall.SYS_MREMAP && old.file != nil {
 		d.forget(begin, end)
-		d.remember(mapping{result, endOfPages(result, c.word(2)), found.file, found.isShared})
+		d.remember(mapping{result, endOfPages(result, c.word(2)), old.file, old.isShared})
 	}
 	return result, err
 }
@@ -84,16 +84,16 @@ func (d *Disk) remember(made mapping) {
 // forget removes an address range from the recorded mappings, and splits those that it cuts.
 func (d *Disk) forget(begin, end uintptr) {
 	var kept []mapping
-	for _, each := range d.mappings {
-		if each.end <= begin || end <= each.begin {
-			kept = append(kept, each)
+	for _, region := range d.mappings {
+		if region.end <= begin || end <= region.begin {
+			kept = append(kept, region)
 			continue
 		}
-		if each.begin < begin {
-			kept = append(kept, mapping{each.begin, begin, each.file, each.isShared})
+		if region.begin < begin {
+			kept = append(kept, mapping{region.begin, begin, region.file, region.isShared})
 		}
-		if end < each.end {
-			kept = append(kept, mapping{end, each.end, each.file, each.isShared})
+		if end < region.end {
+			kept = append(kept, mapping{end, region.end, region.file, region.isShared})
 		}
 	}
 	d.mappings = kept

@@ -31,8 +31,8 @@ func (n *inode) stat(out *syscall.Stat_t) {
 // setCount sets a field of Stat_t whose width depends on the processor.
 func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
 
-func (d *Disk) statPath(c Call, at resolvedPath) (uintptr, errno) {
-	at.node.stat((*syscall.Stat_t)(c.pointer(2)))
+func (d *Disk) statPath(c Call, target resolvedPath) (uintptr, errno) {
+	target.node.stat((*syscall.Stat_t)(c.pointer(2)))
 	return 0, 0
 }
 

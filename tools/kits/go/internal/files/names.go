@@ -8,25 +8,25 @@ import (
 	"whitewater/ww"
 )
 
-func (d *Disk) open(c Call, at resolvedPath) (uintptr, errno) {
-	if at.folder == nil && c.text(1) == "" {
+func (d *Disk) open(c Call, target resolvedPath) (uintptr, errno) {
+	if target.folder == nil && c.text(1) == "" {
 		return 0, syscall.ENOENT
 	}
-	return d.openAt(at, c.integer(2))
+	return d.openAt(target, c.integer(2))
 }
 
-func (d *Disk) openAt(at resolvedPath, flags int) (uintptr, errno) {
+func (d *Disk) openAt(target resolvedPath, flags int) (uintptr, errno) {
 	const exclusive = syscall.O_CREAT | syscall.O_EXCL
-	node, err := at.node, errno(0)
+	node, err := target.node, errno(0)
 	switch {
 	case flags&unnamedFile != 0:
-		return d.refuseOn("open with O_TMPFILE", Folder+at.path())
+		return d.refuseOn("open with O_TMPFILE", Folder+target.path())
 	case node == nil && flags&syscall.O_CREAT == 0:
 		err = syscall.ENOENT
-	case node == nil && at.endsInSlash:
+	case node == nil && target.endsInSlash:
 		err = syscall.EISDIR
 	case node == nil:
-		node, err = d.create(at, ww.CreateFile)
+		node, err = d.create(target, ww.CreateFile)
 	case flags&exclusive == exclusive:
 		err = syscall.EEXIST
 	case node.isFolder() && flags&changingFlags != 0:
@@ -35,43 +35,44 @@ func (d *Disk) openAt(at resolvedPath, flags int) (uintptr, errno) {
 		err = syscall.ENOTDIR
 	}
 	if err == 0 && node.users == 0 && !node.isFolder() {
-		real, failure := syscall.Open(d.real+at.path(), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
+		real, failure := syscall.Open(d.real+target.path(), syscall.O_RDWR|syscall.O_CLOEXEC, 0)
 		node.real, err = real, d.check(failure)
 	}
 	if err != 0 {
 		return 0, err
 	}
-	descriptor := d.newDescriptor(&openFile{node: node, flags: flags, path: Folder + at.path()})
+	descriptor := d.newDescriptor(&openFile{node: node, flags: flags, path: Folder + target.path()})
 	if flags&syscall.O_TRUNC != 0 {
 		err = d.resize(node, 0)
 	}
 	return descriptor, err
 }
 
-func (d *Disk) makeFolder(_ Call, at resolvedPath) (uintptr, errno) {
-	if at.node != nil {
+func (d *Disk) makeFolder(_ Call, target resolvedPath) (uintptr, errno) {
+	if target.node != nil {
 		return 0, syscall.EEXIST
 	}
-	_, err := d.create(at, ww.CreateFolder)
+	_, err := d.create(target, ww.CreateFolder)
 	return 0, err
 }
 
-func (d *Disk) create(at resolvedPath, kind ww.FileChangeKind) (node *inode, err errno) {
-	change := ww.FileChange{Kind: kind, File: d.nextFile, Folder: at.folder.number, Name: at.name}
+func (d *Disk) create(target resolvedPath, kind ww.FileChangeKind) (node *inode, err errno) {
+	change := ww.FileChange{Kind: kind, File: d.nextFile, Folder: target.folder.number,
+		Name: target.name}
 	if d.fails(change, ww.DiskIsFull) {
 		return nil, syscall.ENOSPC
 	}
 	node = &inode{number: d.nextFile}
 	if kind == ww.CreateFolder {
 		node.names = map[string]*inode{}
-		err = d.check(syscall.Mkdir(d.real+at.path(), 0o700))
+		err = d.check(syscall.Mkdir(d.real+target.path(), 0o700))
 	} else {
-		err = d.check(createFile(d.real + at.path()))
+		err = d.check(createFile(d.real + target.path()))
 	}
 	if err == 0 {
 		d.nextFile++
-		at.folder.add(at.name, node)
-		d.report(change, node, at.folder)
+		target.folder.add(target.name, node)
+		d.report(change, node, target.folder)
 	}
 	return node, err
 }
@@ -84,22 +85,23 @@ func createFile(path string) error {
 	return syscall.Close(descriptor)
 }
 
-func (d *Disk) unlink(c Call, at resolvedPath) (_ uintptr, err errno) {
+func (d *Disk) unlink(c Call, target resolvedPath) (_ uintptr, err errno) {
 	switch {
-	case at.node == nil:
+	case target.node == nil:
 		err = syscall.ENOENT
-	case c.integer(2)&removesFolder == 0 && at.folder == nil:
+	case c.integer(2)&removesFolder == 0 && target.folder == nil:
 		err = syscall.EISDIR
 	case c.integer(2)&removesFolder == 0:
-		err = d.check(syscall.Unlink(d.real + at.path()))
-	case at.folder == nil:
+		err = d.check(syscall.Unlink(d.real + target.path()))
+	case target.folder == nil:
 		err = syscall.EBUSY // the disk's root can't be removed, like any mount point
 	default:
-		err = d.check(syscall.Rmdir(d.real + at.path()))
+		err = d.check(syscall.Rmdir(d.real + target.path()))
 	}
 	if err == 0 {
-		at.folder.remove(at.name)
-		d.report(ww.FileChange{Kind: ww.Unlink, Folder: at.folder.number, Name: at.name}, at.folder)
+		target.folder.remove(target.name)
+		change := ww.FileChange{Kind: ww.Unlink, Folder: target.folder.number, Name: target.name}
+		d.report(change, target.folder)
 	}
 	return 0, err
 }

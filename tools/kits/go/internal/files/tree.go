@@ -66,33 +66,36 @@ func (p resolvedPath) path() string {
 
 // resolve follows the path in argument i. If that passes through the disk and leaves it, as in
 // "/whitewater-disk/../etc", it changes the argument into one that the kernel can follow.
-func (d *Disk) resolve(c *Call, i int) (at resolvedPath, err errno) {
+func (d *Disk) resolve(c *Call, i int) (target resolvedPath, err errno) {
 	name := c.text(i)
 	if file := d.fileOf(uintptr(c.folderOf(i))); file != nil && !path.IsAbs(name) {
-		at.node = file.node
+		target.node = file.node
 	} else if d.IsWhole && c.folderOf(i) == workingFolder && name != "" && !path.IsAbs(name) {
-		at.node = d.root
+		target.node = d.root
 	} else if strings.Contains(name, Folder[1:]) {
 		name = absolute(c.folderOf(i), name)
 	} else {
-		return at, 0
+		return target, 0
 	}
 	outside := "/"
 	for _, part := range strings.FieldsFunc(name, func(r rune) bool { return r == '/' }) {
-		if !at.isOutside() {
-			if at, err = at.enter(part); err != 0 {
-				return at, err
+		if !target.isOutside() {
+			if target, err = target.enter(part); err != 0 {
+				return target, err
 			}
 		} else if outside = path.Join(outside, part); outside == Folder {
-			at.node, outside = d.root, "/"
+			target.node, outside = d.root, "/"
 		}
 	}
-	if at.isOutside() {
+	if target.isOutside() {
 		c.setText(i, outside)
-	} else if at.endsInSlash = strings.HasSuffix(name, "/"); at.endsInSlash && at.node != nil {
-		_, err = at.enter(".")
+		return target, err
 	}
-	return at, err
+	target.endsInSlash = strings.HasSuffix(name, "/")
+	if target.endsInSlash && target.node != nil {
+		_, err = target.enter(".")
+	}
+	return target, err
 }
 
 func (p resolvedPath) enter(name string) (resolvedPath, errno) {

@@ -90,12 +90,12 @@ func (j *job) explainBrokenLibrary(err error) error {
 // adapter, it returns adapterErrors.
 func (j *job) explainBuild(build *builder.Build, err error) error {
 	packages := j.packagesOfLibrary(build)
-	for _, each := range build.Packages {
+	for _, pkg := range build.Packages {
 		// If this version lacks a package that the adapter imports, Go searches the network for it.
 		// That search may fail, but it isn't the cause.
-		isGone := len(packages) > 0 && j.isInLibrary(each.ImportPath)
-		if each.Dir == "" && !isGone && failsToDownload.MatchString(each.Error.Err) {
-			return j.explainDownload(errors.New(each.Error.Err))
+		isGone := len(packages) > 0 && j.isInLibrary(pkg.ImportPath)
+		if pkg.Dir == "" && !isGone && failsToDownload.MatchString(pkg.Error.Err) {
+			return j.explainDownload(errors.New(pkg.Error.Err))
 		}
 	}
 	if !strings.Contains(err.Error(), ".go:") { // such as a full disk

@@ -165,9 +165,9 @@ func (j *job) compile(tags string) error {
 
 // packagesOfLibrary returns the library's packages that the adapter imports, directly or not.
 func (j *job) packagesOfLibrary(build *builder.Build) (packages []builder.Package) {
-	for _, each := range build.Packages {
-		if each.Module.Path == j.manifest.Library {
-			packages = append(packages, each)
+	for _, pkg := range build.Packages {
+		if pkg.Module.Path == j.manifest.Library {
+			packages = append(packages, pkg)
 		}
 	}
 	return packages
@@ -178,8 +178,8 @@ func (j *job) isInLibrary(importPath string) bool {
 }
 
 func pathsOf(packages []builder.Package) (paths []string) {
-	for _, each := range packages {
-		paths = append(paths, each.ImportPath)
+	for _, pkg := range packages {
+		paths = append(paths, pkg.ImportPath)
 	}
 	return paths
 }

@@ -51,18 +51,18 @@ func (o functionList) functionAt(file string, place position) *function {
 
 // saveFunctions lists the functions of a module's packages in the folder out.
 func saveFunctions(out, module string, packages []builder.Package) error {
-	o := functionList{Library: module}
-	for _, each := range packages {
-		for _, name := range each.GoFiles {
-			file := strings.TrimPrefix(each.ImportPath+"/"+name, o.Library+"/")
-			if err := o.add(file, filepath.Join(each.Dir, name)); err != nil {
+	list := functionList{Library: module}
+	for _, pkg := range packages {
+		for _, name := range pkg.GoFiles {
+			file := strings.TrimPrefix(pkg.ImportPath+"/"+name, list.Library+"/")
+			if err := list.add(file, filepath.Join(pkg.Dir, name)); err != nil {
 				return err
 			}
 		}
 	}
-	all := o.Functions
+	all := list.Functions
 	sort.SliceStable(all, func(a, b int) bool { return all[a].File < all[b].File })
-	text, err := json.Marshal(o)
+	text, err := json.Marshal(list)
 	if err != nil {
 		return err
 	}
@@ -76,15 +76,16 @@ func (o *functionList) add(file, path string) error {
 	if err != nil {
 		return err
 	}
-	at := func(offset token.Pos) position {
+	positionOf := func(offset token.Pos) position {
 		place := files.PositionFor(offset, false)
 		return position{place.Line, place.Column}
 	}
 	ast.Inspect(tree, func(node ast.Node) bool {
 		name := nameOf(node)
 		if name != "" {
-			found := &function{File: file, Name: name, Begin: at(node.Pos()), End: at(node.End())}
-			o.Functions = append(o.Functions, found)
+			declared := &function{File: file, Name: name,
+				Begin: positionOf(node.Pos()), End: positionOf(node.End())}
+			o.Functions = append(o.Functions, declared)
 		}
 		return name == ""
 	})

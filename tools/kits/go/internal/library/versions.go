@@ -94,9 +94,9 @@ func (j *job) unpinDependencies() error {
 		return err
 	}
 	flags := []string{"-fmt"}
-	for _, each := range own.Require {
-		if each.Path != "whitewater" {
-			flags = append(flags, "-droprequire="+each.Path)
+	for _, dependency := range own.Require {
+		if dependency.Path != "whitewater" {
+			flags = append(flags, "-droprequire="+dependency.Path)
 		}
 	}
 	return editModule(flags...)
@@ -177,9 +177,9 @@ func (j *job) majorVersion() string {
 func (j *job) versionOfCheckout(build *builder.Build) (string, error) {
 	folder, goMod := j.Source, filepath.Join(j.manifest.Subfolder, "go.mod")
 	packages := j.packagesOfLibrary(build)
-	for _, each := range build.Packages { // add the packages of the checkout's other modules
-		if replacement := each.Module.Replace.Path; strings.HasPrefix(replacement, folder+"/") {
-			packages = append(packages, each)
+	for _, pkg := range build.Packages { // add the packages of the checkout's other modules
+		if replacement := pkg.Module.Replace.Path; strings.HasPrefix(replacement, folder+"/") {
+			packages = append(packages, pkg)
 		}
 	}
 	digest, err := digestOf(filepath.Join(folder, goMod), packages)
@@ -209,9 +209,9 @@ func askGit(folder string, arguments ...string) (answer string, ok bool) {
 
 func digestOf(goMod string, packages []builder.Package) (string, error) {
 	paths := []string{goMod}
-	for _, each := range packages {
-		for _, name := range each.GoFiles {
-			paths = append(paths, filepath.Join(each.Dir, name))
+	for _, pkg := range packages {
+		for _, name := range pkg.GoFiles {
+			paths = append(paths, filepath.Join(pkg.Dir, name))
 		}
 	}
 	digest := sha256.New()

@@ -96,10 +96,10 @@ func copyFile(from fs.FS, name, to string) error {
 }
 
 func writeKit() error {
-	err := fs.WalkDir(whitewater.Source, ".", func(name string, each fs.DirEntry, err error) error {
+	err := fs.WalkDir(whitewater.Source, ".", func(name string, file fs.DirEntry, err error) error {
 		if err != nil {
 			return err
-		} else if each.IsDir() {
+		} else if file.IsDir() {
 			return os.Mkdir(filepath.Join(kitPath, name), 0o755)
 		}
 		return copyFile(whitewater.Source, name, kitPath)
@@ -150,14 +150,14 @@ func readModule(folder string) (module, error) {
 // replacements returns the flags of `go mod edit` that give the workspace the module's `replace`
 // lines. It leaves out the line for the kit, because the workspace has its own copy.
 func (m module) replacements() (flags []string) {
-	for _, each := range m.Replace {
-		if each.Old.Path == "whitewater" {
+	for _, directive := range m.Replace {
+		if directive.Old.Path == "whitewater" {
 			continue
 		}
-		if strings.HasPrefix(each.New.Path, ".") {
-			each.New.Path = filepath.Join(m.folder, each.New.Path)
+		if strings.HasPrefix(directive.New.Path, ".") {
+			directive.New.Path = filepath.Join(m.folder, directive.New.Path)
 		}
-		flags = append(flags, fmt.Sprintf("-replace=%v=%v", each.Old, each.New))
+		flags = append(flags, fmt.Sprintf("-replace=%v=%v", directive.Old, directive.New))
 	}
 	return flags
 }

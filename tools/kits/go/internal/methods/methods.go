@@ -21,7 +21,7 @@ func Check[S any](raft ww.Raft) error {
 	if supports&ww.OwnState != 0 {
 		supports &^= ww.SupportsReads // Execute takes the place of Read
 	}
-	for _, each := range []struct {
+	for _, method := range []struct {
 		feature   ww.Features
 		isThere   bool
 		signature string
@@ -36,8 +36,8 @@ func Check[S any](raft ww.Raft) error {
 		{ww.SupportsShutdown, is[interface{ Shutdown() }](server), "Shutdown()"},
 		{ww.OwnState, is[executor](server), "Execute(ww.Request) (ww.Result, error)"},
 	} {
-		if supports&each.feature != 0 && !each.isThere {
-			return fmt.Errorf("Supports promises %s, but %T lacks it", each.signature, server)
+		if supports&method.feature != 0 && !method.isThere {
+			return fmt.Errorf("Supports promises %s, but %T lacks it", method.signature, server)
 		}
 	}
 	if len(raft.Operations) > 0 && !is[interface{ Operate(string, uint64) }](server) {

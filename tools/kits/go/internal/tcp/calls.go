@@ -140,8 +140,8 @@ func (t *stream) try(c *call) (int, errno) {
 }
 
 func (t *stream) writeVectors(vectors []syscall.Iovec) (total int, _ errno) {
-	for _, each := range vectors {
-		count, err := t.write(unsafe.Slice(each.Base, each.Len))
+	for _, vector := range vectors {
+		count, err := t.write(unsafe.Slice(vector.Base, vector.Len))
 		if err != 0 && total == 0 {
 			return 0, err
 		}

@@ -116,8 +116,8 @@ func (d *descriptor) SetDeadline(mode int, nanoseconds int64) {
 		now := clock()
 		deadline = now + least(time.Duration(nanoseconds), never-now)
 	}
-	for _, each := range [...]int{reading, writing} {
-		if w := d.waiterFor(each); mode == each || mode == reading+writing {
+	for _, direction := range [...]int{reading, writing} {
+		if w := d.waiterFor(direction); mode == direction || mode == reading+writing {
 			w.deadline = deadline
 			w.Broadcast()
 		}

@@ -80,28 +80,30 @@ func (machine) NameOf(text string) string {
 }
 
 // Interfaces returns the network interface with this index, or all of them for 0.
-func (m machine) Interfaces(index int) (found []net.Interface) {
+func (m machine) Interfaces(index int) (matching []net.Interface) {
 	const works = net.FlagUp | 1<<5 // FlagRunning, which Go 1.19 lacks
-	all := []net.Interface{{Index: 1, MTU: 65536, Name: "lo", Flags: works | net.FlagLoopback}}
+	devices := []net.Interface{{Index: 1, MTU: 65536, Name: "lo", Flags: works | net.FlagLoopback}}
 	if s := m.current(); s != nil {
-		all = append(all, net.Interface{Index: 2, MTU: 1500, Name: "eth0",
+		devices = append(devices, net.Interface{Index: 2, MTU: 1500, Name: "eth0",
 			HardwareAddr: []byte{2, 0, 10, 0, 0, byte(s.self)}, Flags: works | net.FlagBroadcast})
 	}
-	for _, each := range all {
-		if index == 0 || index == each.Index {
-			found = append(found, each)
+	for _, device := range devices {
+		if index == 0 || index == device.Index {
+			matching = append(matching, device)
 		}
 	}
-	return found
+	return matching
 }
 
 // Addresses returns the addresses of a network interface, or of all interfaces for nil.
-func (m machine) Addresses(of *net.Interface) (found []net.Addr) {
-	if of == nil || of.Index == 1 {
-		found = append(found, &net.IPNet{IP: net.IPv4(127, 0, 0, 1), Mask: net.CIDRMask(8, 32)})
+func (m machine) Addresses(device *net.Interface) (addresses []net.Addr) {
+	if device == nil || device.Index == 1 {
+		loopback := &net.IPNet{IP: net.IPv4(127, 0, 0, 1), Mask: net.CIDRMask(8, 32)}
+		addresses = append(addresses, loopback)
 	}
-	if s := m.current(); s != nil && (of == nil || of.Index == 2) {
-		found = append(found, &net.IPNet{IP: net.ParseIP(Host(s.self)), Mask: net.CIDRMask(24, 32)})
+	if s := m.current(); s != nil && (device == nil || device.Index == 2) {
+		own := &net.IPNet{IP: net.ParseIP(Host(s.self)), Mask: net.CIDRMask(24, 32)}
+		addresses = append(addresses, own)
 	}
-	return found
+	return addresses
 }

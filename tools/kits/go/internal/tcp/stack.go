@@ -185,10 +185,10 @@ func greatest[T ~int64 | ~uint64](a, b T) T {
 	return b
 }
 
-func without[T comparable](all []T, unwanted T) (rest []T) {
-	for _, each := range all {
-		if each != unwanted {
-			rest = append(rest, each)
+func without[T comparable](list []T, unwanted T) (rest []T) {
+	for _, member := range list {
+		if member != unwanted {
+			rest = append(rest, member)
 		}
 	}
 	return rest

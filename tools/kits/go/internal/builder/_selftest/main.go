@@ -37,11 +37,11 @@ var activities = []struct {
 }
 
 func main() {
-	for _, each := range activities {
-		results := simulate(1, each.run)
-		expect(simulate(1, each.run) == results, each.name+": two runs of one seed differ")
-		expect(simulate(2, each.run) != results, each.name+": the seed has no effect")
-		fmt.Printf("%s: %s\n", each.name, results)
+	for _, activity := range activities {
+		results := simulate(1, activity.run)
+		expect(simulate(1, activity.run) == results, activity.name+": two runs of one seed differ")
+		expect(simulate(2, activity.run) != results, activity.name+": the seed has no effect")
+		fmt.Printf("%s: %s\n", activity.name, results)
 	}
 	expect(simulate(1, sleep) == "1h0m0s ", "the clock isn't simulated")
 

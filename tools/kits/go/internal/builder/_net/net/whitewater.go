@@ -15,7 +15,7 @@ var Simulated interface {
 	LookUp(name string) string
 	NameOf(address string) string
 	Interfaces(index int) []Interface
-	Addresses(of *Interface) []Addr
+	Addresses(device *Interface) []Addr
 } = wwNoMachine{}
 
 // wwNoMachine is the value of Simulated until package tcp is installed. It knows no names and has
