@@ -93,7 +93,7 @@ class ReportText {
     }
 
     std::string rule_of_lab() const {
-        const std::string rule = is_course_lab(raft_name()) ? rule_for_student(id()) : "";
+        const std::string rule = context_.is_for_student ? rule_for_student(id()) : "";
         return rule.empty() ? "" : "\n" + rule + "\n";
     }
 
@@ -216,7 +216,7 @@ class ReportText {
     // server, as with a stall, any server may be quoted.
     std::string own_logs() const {
         constexpr std::size_t most_servers = 2;
-        if (!is_outside_raft_log(run_) && !is_course_lab(run_.result.raft)) return {};
+        if (!is_outside_raft_log(run_) && !context_.is_for_student) return {};
         std::vector<NodeId> servers = worst().servers;
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
             servers = {run_.calls.back().node};

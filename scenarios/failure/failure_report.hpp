@@ -23,6 +23,7 @@ struct ReportContext {
     // If not empty, the folder is that of this broken rule, and the run is the one in its harm/.
     std::string rule_id{};
     std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"
+    bool is_for_student = false;             // the Raft is a solution of MIT's lab
 };
 
 // Returns the report in GitHub's Markdown. It escapes keys, values, and the Raft's own messages.

@@ -301,6 +301,7 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
         command_without_comment(failure_origin_, context.scenario_file, run.result.seed);
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
+    context.is_for_student = failure_origin_.is_course_lab;
     if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
     for (NodeId id{1}; is_node(id); ++id.value) {

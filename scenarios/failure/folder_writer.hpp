@@ -25,8 +25,9 @@ struct FailureOrigin {
     std::vector<std::string> raft_flags{};
     // The command of a test program that repeats the failure; empty for the command line.
     std::string test_command{};
-    bool needs_test = false;  // only the test program can repeat the failure
-    OptionValues defaults{};  // the default values of the adapter's options
+    bool needs_test = false;     // only the test program can repeat the failure
+    OptionValues defaults{};     // the default values of the adapter's options
+    bool is_course_lab = false;  // the Raft is a student's solution of MIT's lab
 };
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.

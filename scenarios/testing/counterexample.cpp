@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "scenarios/failure/folder_writer.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/report/saved_explanation.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
@@ -113,6 +114,7 @@ scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
     if (run.max_events != scenarios::default_max_events) origin.options.max_events = run.max_events;
     origin.raft = raft_under_test();
     origin.defaults = defaults_of(run.guest);
+    origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
     origin.test_command = command_of_test(folder);
     origin.needs_test =
         !origin.raft.empty() || result.findings.front().id == scenarios::failed_property;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <optional>
 #include <sstream>
+#include <string_view>
 
 #include "scenarios/runner/faults/counts.hpp"
 
@@ -13,13 +14,15 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// Returns the part whose letter follows `opening` in the text.
-std::optional<LabPart> part_after(std::string_view opening, std::string_view text) {
-    const std::size_t at = text.find(opening);
-    if (at == std::string_view::npos || at + opening.size() == text.size()) return std::nullopt;
-    const std::size_t number = std::string_view("ABCDabcd").find(text[at + opening.size()]);
-    if (number == std::string_view::npos) return std::nullopt;
-    return static_cast<LabPart>(number % 4);
+// Returns the part that a built-in scenario of the lab tests, such as part B for the run "seed 1 of
+// @mit/3b_backup". Returns nullopt for a run of any other scenario.
+std::optional<LabPart> part_tested_by(std::string_view run) {
+    constexpr std::string_view before_letter = "@mit/3";
+    const std::size_t start = run.find(before_letter);
+    if (start == std::string_view::npos) return std::nullopt;
+    const std::string_view rest = run.substr(start + before_letter.size());
+    if (rest.empty() || rest.front() < 'a' || rest.front() > 'd') return std::nullopt;
+    return static_cast<LabPart>(rest.front() - 'a');
 }
 
 std::string title_of_part(LabPart part) {
@@ -28,6 +31,7 @@ std::string title_of_part(LabPart part) {
     return titles[static_cast<std::size_t>(part)];
 }
 
+// Returns the first part that a solution must have finished to get through this step.
 LabPart part_needed_for(const Action& action) {
     const auto* fault = std::get_if<FaultStep>(&action);
     if (fault != nullptr && fault_kind(*fault) == FaultKind::crash) return LabPart::persistence;
@@ -83,23 +87,35 @@ constexpr RuleOfPaper rules_of_paper[] = {
 };
 
 const RuleOfPaper* rule_of_paper_for(const std::string& id) {
-    for (const RuleOfPaper& each : rules_of_paper) {
-        std::istringstream beginnings(each.ids);
+    for (const RuleOfPaper& row : rules_of_paper) {
+        std::istringstream beginnings(row.ids);
         for (std::string beginning; beginnings >> beginning;)
-            if (id.starts_with(beginning)) return &each;
+            if (id.starts_with(beginning)) return &row;
     }
     return nullptr;
 }
 
 }  // namespace
 
-// Package lab of the kit for Go declares this name, and a version such as "to part C".
-bool is_course_lab(std::string_view raft_title) {
-    return raft_title.starts_with("6.5840 lab");
+std::optional<LabPart> lab_part_numbered(std::uint64_t number) {
+    constexpr std::uint64_t part_count = 4;
+    if (number == 0 || number > part_count) return std::nullopt;
+    return static_cast<LabPart>(number - 1);
 }
 
-LabPart last_finished_part(std::string_view raft_title) {
-    return part_after("6.5840 lab to part ", raft_title).value_or(LabPart::snapshots);
+// The number of finished parts is in the highest four bits of `supports`, which the flags of
+// whitewater.h leave free. Package lab of the kit for Go sets them.
+std::optional<LabPart> declared_lab_part(const GuestRaft& guest) {
+    constexpr int lab_parts_shift = 60;
+    return lab_part_numbered(guest.adapter().functions().supports >> lab_parts_shift);
+}
+
+bool is_course_lab(const GuestRaft& guest) {
+    return declared_lab_part(guest).has_value();
+}
+
+LabPart last_finished_part(const GuestRaft& guest) {
+    return declared_lab_part(guest).value_or(LabPart::snapshots);
 }
 
 std::string fit_to_lab(Scenario& scenario, LabPart last) {
@@ -115,20 +131,21 @@ std::string rule_for_student(const std::string& id) {
     return rule == nullptr ? "" : rule->rule;
 }
 
-std::vector<std::string> notes_for_student(std::string_view raft_title, const std::string& id,
+// The rule that was broken suggests a part, or else the scenario does. But a failure that needs a
+// snapshot belongs to part D, and one that needs a crash to part C or later, whatever its rule.
+std::vector<std::string> notes_for_student(LabPart last_finished, const std::string& id,
                                            const std::vector<std::string>& needs,
                                            const std::string& run) {
-    if (!is_course_lab(raft_title)) return {};
     const RuleOfPaper* const rule = rule_of_paper_for(id);
-    std::optional<LabPart> part = rule == nullptr ? part_after("@mit/3", run) : rule->part;
-    for (const std::string& each : needs) {
-        if (each.starts_with("a snapshot")) part = LabPart::snapshots;
-        if (each.starts_with("a restart") || each.starts_with("a crash"))
+    std::optional<LabPart> part = rule == nullptr ? part_tested_by(run) : rule->part;
+    for (const std::string& ingredient : needs) {
+        if (ingredient.starts_with("a snapshot")) part = LabPart::snapshots;
+        if (ingredient.starts_with("a restart") || ingredient.starts_with("a crash"))
             part = std::max(part.value_or(LabPart::elections), LabPart::persistence);
     }
     if (!part) return {};  // a panic in a random scenario may come from any part
     const std::string opening =
-        fmt::format("Part {}.", title_of_part(std::min(*part, last_finished_part(raft_title))));
+        fmt::format("Part {}.", title_of_part(std::min(*part, last_finished)));
     return {rule == nullptr ? opening : opening + " " + rule->rule};
 }
 

@@ -1,22 +1,31 @@
 // The Raft lab of MIT 6.5840: its four parts, and its words for our findings.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
 // The parts build on each other, in this order.
 enum class LabPart : std::uint8_t { elections, log, persistence, snapshots };
 
-// `raft_title` is the adapter's name and version, as in a summary: "6.5840 lab to part C".
-bool is_course_lab(std::string_view raft_title);
+// Returns the part with this number, where part A has the number 1. Returns nullopt if there is no
+// such part.
+std::optional<LabPart> lab_part_numbered(std::uint64_t number);
+
+// Returns the last part that the adapter of a student's solution declares as finished. Returns
+// nullopt for any other Raft.
+std::optional<LabPart> declared_lab_part(const GuestRaft& guest);
+
+bool is_course_lab(const GuestRaft& guest);
 
 // Returns the last part that a solution has finished. Any other Raft counts as complete.
-LabPart last_finished_part(std::string_view raft_title);
+LabPart last_finished_part(const GuestRaft& guest);
 
 // Returns a sentence such as "part C (persistence) is unfinished" if the scenario needs a later
 // part than `last`, or else an empty string. Before part B, it also turns off the liveness phase,
@@ -28,9 +37,9 @@ std::string fit_to_lab(Scenario& scenario, LabPart last);
 std::string rule_for_student(const std::string& id);
 
 // Returns the lines that tell a student the part and the rule behind a failure. `needs` has the
-// phrases for its ingredients, and `run` is a name such as "seed 1 of @mit/3b_backup". Any other
-// Raft gets no lines.
-std::vector<std::string> notes_for_student(std::string_view raft_title, const std::string& id,
+// phrases for its ingredients, and `run` is a name such as "seed 1 of @mit/3b_backup". The part
+// that it names is never later than `last_finished`.
+std::vector<std::string> notes_for_student(LabPart last_finished, const std::string& id,
                                            const std::vector<std::string>& needs,
                                            const std::string& run);
 

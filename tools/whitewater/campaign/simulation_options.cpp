@@ -327,8 +327,8 @@ scenarios::RunOptions run_options(const SimulationOptions& options) {
     scenarios::RunOptions run;
     run.inert = options.inert;
     // A student who hasn't reached part C would lose all state in a crash.
-    if (options.guest && scenarios::last_finished_part(options.guest->raft().title()) <
-                             scenarios::LabPart::persistence)
+    if (options.guest &&
+        scenarios::last_finished_part(options.guest->raft()) < scenarios::LabPart::persistence)
         run.inert.insert({scenarios::FaultKind::crash, scenarios::FaultKind::restart});
     run.max_events = options.max_events.value_or(scenarios::default_max_events);
     run.strict = options.strict;

@@ -129,10 +129,13 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
         }
     for (ListedFailure& failure : entries)
         failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
-    for (ListedFailure& failure : entries)
-        for (const std::string& note : scenarios::notes_for_student(
-                 plan_.raft_title, failure.finding.id, failure.needs, failure.first_run))
-            failure.notes.push_back(note);
+    if (const auto last_finished = plan_.declared.lab_part) {
+        for (ListedFailure& failure : entries) {
+            const std::vector<std::string> notes = scenarios::notes_for_student(
+                *last_finished, failure.finding.id, failure.needs, failure.first_run);
+            failure.notes.insert(failure.notes.end(), notes.begin(), notes.end());
+        }
+    }
     for (const auto& [id, group] : total_.exemptions) {
         if (!id.starts_with(known_prefix)) continue;
         entries.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
@@ -207,7 +210,7 @@ void Summary::add_notes(Digest& digest) const {
                                "; --verbose lists them");
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
-    if (!plan_.raft_option.starts_with("--raft @") && !scenarios::is_course_lab(plan_.raft_title))
+    if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)
         add_adapter_remedies(total_, digest.notes);
 }
 

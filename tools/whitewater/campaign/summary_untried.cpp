@@ -1,7 +1,6 @@
 // Chooses which of the features that no run has tried a summary names.
 #include <algorithm>
 
-#include "scenarios/failure/report/course_lab.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
 
 namespace whitewater::tools {
@@ -40,7 +39,7 @@ std::vector<UntriedFeature> Summary::untried() const {
         std::erase_if(features,
                       [this](const auto& feature) { return !is_meant_to_try(feature.id); });
     // The build takes only the student's package raft, so even a syntax error in kvraft passes.
-    if (scenarios::is_course_lab(plan_.raft_title))
+    if (plan_.declared.lab_part)
         features.insert(features.begin(),
                         {"other_labs", "the other labs",
                          "only your Raft was tested, not kvraft or any other lab; test "

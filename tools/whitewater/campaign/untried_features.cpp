@@ -275,6 +275,7 @@ DeclaredFeatures features_declared_by(const scenarios::GuestRaft* guest) {
     add_requests_and_operations(guest->adapter(), declared.names);
     declared.is_whole = guest->adapter().supports(WW_HIDDEN_LOG);
     declared.files_option = option_for_files(guest->adapter());
+    declared.lab_part = scenarios::declared_lab_part(*guest);
     return declared;
 }
 

@@ -1,9 +1,11 @@
 // Compares what a Raft declares with what its runs did, so that a pass can say what it never tried.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/report/digest.hpp"
@@ -15,6 +17,8 @@ struct DeclaredFeatures {
     std::vector<std::string> names;  // as in RunFigures::worked
     bool is_whole = false;           // a whole server, whose snapshots only its adapter can see
     std::string files_option;        // the setting that gives it real files, such as "store=files"
+    // The last finished part, if the Raft is a student's solution of MIT's lab.
+    std::optional<scenarios::LabPart> lab_part{};
 };
 
 // Returns the features of another Raft, or those of our own if `guest` is null.

@@ -32,7 +32,7 @@ Seeds fresh_seeds() {
 }
 
 scenarios::LabPart last_part_of(const Guest& guest) {
-    return scenarios::last_finished_part(guest.raft().title());
+    return scenarios::last_finished_part(guest.raft());
 }
 
 class TestPlanner {

@@ -55,7 +55,7 @@ std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns&
 void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) {
     const Guest* guest = plan.options.guest.get();
     if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
-    if (scenarios::is_course_lab(guest->title())) return;
+    if (scenarios::is_course_lab(guest->raft())) return;
     digest.notes.emplace_back(
         "to fail only for what a change brings, add a base, such as --base HEAD^");
 }

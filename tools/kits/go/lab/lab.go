@@ -1,8 +1,18 @@
 // Package lab runs a solution of the Raft lab of MIT's course 6.5840.
 //
 // `whitewater-go lab` builds a program that calls [Recognize], so a student writes no code. If that
-// can't read a solution, a program of one's own can call [Main], from part 3C on. The example shows
-// how.
+// can't read a solution, a program of one's own can call [Main], from part 3C on. It passes the
+// solution's Make, and a function that reads the state of Figure 2 without taking the lock:
+//
+//	func main() {
+//		lab.Main(raft.Make, lab.Solution[*raft.Raft]{
+//			ElectionTimeout: 300 * time.Millisecond,
+//			Status:          raft.StatusOf, // yours; the example of Main has such a function
+//		})
+//	}
+//
+// The solution must have the course's Make, Start, GetState, Snapshot, and ApplyMsg, and keep its
+// state in its Raft, not in package variables. Server n1 is peers[0].
 //
 // End and Persister are our stand-ins for the course's labrpc.ClientEnd and Persister. The build
 // puts them in their place, and changes no file.
@@ -87,11 +97,13 @@ func needStandIns[E, P any]() {
 
 // run serves Whitewater. The layout is empty unless a trial has recognized the solution.
 func run[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution Solution[R],
-	l layout) {
+	recognized layout) {
 	raft := ww.Raft{Name: "6.5840 lab", Needs: ww.NeedsTwoVoters} // the course has no single server
 	raft.Supports = ww.SupportsLateApplying
-	if l.Parts != "" {
-		raft.Version = "to part " + l.Parts[len(l.Parts)-1:] // by this, `test` skips later parts
+	raft.FinishedLabParts = uint64(len("ABCD"))
+	if recognized.Parts != "" {
+		raft.FinishedLabParts = uint64(len(recognized.Parts))
+		raft.Version = "to part " + recognized.Parts[len(recognized.Parts)-1:]
 	}
 	if solution.HasSnapshots {
 		raft.Supports |= ww.SupportsSnapshots
@@ -99,15 +111,18 @@ func run[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution S
 	adapter := sim.Adapter{Raft: raft, Library: Make,
 		FixedElectionTimeout: solution.ElectionTimeout}
 	sim.Main(adapter, func(n *sim.Node) *server {
-		s := &server{Node: n, offers: make(chan labSnapshot), indexShift: l.IndexShift,
-			lacksPersistence: l.Parts == "A" || l.Parts == "AB"}
+		s := &server{Node: n, offers: make(chan labSnapshot),
+			indexShift:       recognized.IndexShift,
+			lacksPersistence: recognized.Parts == "A" || recognized.Parts == "AB"}
 		isRecorded = n.IsRecorded
 		persister, applyCh := new(P), make(chan M)
 		s.disk = any(persister).(*Persister).load(s)
 		s.applied = decodeSnapshot(s.disk.snapshot).position
 		go serve(s, applyCh)
-		made := any(Make(makePeers[E](len(n.Members), s.send), int(n.ID)-1, persister, applyCh))
-		s.raft, s.status = made.(solutionRaft), func() Status { return solution.Status(made.(R)) }
+		peers, me := makePeers[E](len(n.Members), s.send), int(n.ID)-1
+		instance := any(Make(peers, me, persister, applyCh))
+		s.raft = instance.(solutionRaft)
+		s.status = func() Status { return solution.Status(instance.(R)) }
 		s.disk.checkRecovery()
 		return s
 	})

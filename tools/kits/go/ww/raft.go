@@ -3,6 +3,31 @@
 // It says in Go what whitewater.h says in C, and that header documents each field. A Raft that runs
 // step by step needs only this package: see Serve. For one with goroutines, see package sim.
 //
+// An adapter passes [Serve] a description of its [Raft], and a function that makes a [Server] from
+// what has survived on its disk. Whitewater then calls Step with one [Event] at a time, and Status
+// after each. Within the start and within Step, the server acts through its [Harness]: it saves,
+// sends, and applies, in the order in which it would really do so. A crash may fall between two of
+// those actions. The same events must lead to the same actions, so take the time from Start.Now and
+// Event.Now, seed all random numbers with Start.Seed, and start no goroutines.
+//
+//	func main() { ww.Serve(ww.Raft{Name: "mine"}, start) }
+//
+//	func start(harness *ww.Harness, from *ww.Start) ww.Server {
+//		return &server{harness, mine.New(from.ID, from.Seed)} // also restore from.Entries
+//	}
+//
+//	func (s *server) Step(event ww.Event) {
+//		if event.Kind == ww.Propose && !s.raft.Propose(event.Data) {
+//			s.harness.Refuse(event.ID, s.raft.Leader)
+//		} // and so on, for ww.Tick and ww.Received
+//	}
+//
+//	func (s *server) Status() ww.Status {
+//		return ww.Status{Role: roles[s.raft.Role], Term: s.raft.Term, NextTick: s.raft.Deadline}
+//	}
+//
+// guests/steps is a complete adapter.
+//
 // Servers, indexes, terms, and IDs count from 1, and 0 means none. If your log begins at index 0,
 // add 1 to each index.
 package ww
@@ -40,6 +65,11 @@ type Raft struct {
 	// MinHeartbeatsPerElection is how many heartbeat intervals must fit into the shortest election
 	// timeout; 0 means no minimum.
 	MinHeartbeatsPerElection uint64
+
+	// FinishedLabParts is how many of the four parts of MIT's Raft lab a student has finished, or 0
+	// for any other Raft. Package lab sets it. Whitewater then skips the scenarios of later parts,
+	// and names the part and the rule behind each failure.
+	FinishedLabParts uint64
 }
 
 // Features is a set of things that a Raft can do. Each one allows more scenarios.
@@ -167,10 +197,14 @@ func (r Raft) headerVersion() uint64 {
 	return 3
 }
 
+// write sends the hello, the frame `H` in tools/docs/formats.md. It leaves out the fields of later
+// header versions than it declares, which an older Whitewater wouldn't expect.
 func (r Raft) write(out *writer) {
 	const pipeVersion = 1
+	const labPartsShift = 60 // the flags of whitewater.h leave the highest bits of `supports` free
+	supports := uint64(r.Supports) | r.FinishedLabParts<<labPartsShift
 	out.begin('H').numbers(pipeVersion).text(r.Name).text(r.Version)
-	out.numbers(uint64(r.Supports), uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
+	out.numbers(supports, uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
 	out.flag(r.FirstEntry != nil).numbers(r.headerVersion(), uint64(r.Obeys))
 	out.numbers(uint64(r.MinHeartbeatInterval.Milliseconds()), uint64(len(r.Options)))
 	for _, option := range r.Options {

@@ -15,6 +15,16 @@ func TestOnlyAnAdapterThatNeedsVersion8DeclaresIt(t *testing.T) {
 	expectEqual(t, Raft{Needs: NeedsThreeVoters}.headerVersion(), uint64(8))
 }
 
+func TestTheFinishedPartsOfTheLabAreTheHighestBitsOfSupports(t *testing.T) {
+	raft, out := Raft{Supports: SupportsReads, FinishedLabParts: 3}, &writer{}
+	raft.write(out)
+	const lengthAndLetter = 5
+	in := reader(out.take()[lengthAndLetter:])
+	_, _, _ = in.number(), in.text(), in.text() // the protocol's version, the name, the version
+	expectEqual(t, in.number(), uint64(3<<60|SupportsReads))
+	expectEqual(t, raft.headerVersion(), uint64(3))
+}
+
 func TestOnlyARetransmissionHasItsField(t *testing.T) {
 	h := &Harness{out: &writer{}}
 	h.Send(2, Message{})

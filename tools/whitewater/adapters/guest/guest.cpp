@@ -196,7 +196,7 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
     std::erase_if(all, [&](scenarios::Scenario& scenario) {
         std::string reason = raft_.obstacle(scenario);
         if (reason.empty())
-            reason = scenarios::fit_to_lab(scenario, scenarios::last_finished_part(raft_.title()));
+            reason = scenarios::fit_to_lab(scenario, scenarios::last_finished_part(raft_));
         if (!reason.empty()) {
             left_out.push_back({scenarios::not_applicable, scenario.source.file, reason});
             return true;

@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "scenarios/failure/cause/failure_pattern.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/triage/same_failure.hpp"
@@ -65,6 +66,7 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     scenarios::FailureOrigin origin{saved, options.raft(), options.guest->source(),
                                     options.terms.flags()};
     origin.defaults = defaults_of(&options.guest->raft());
+    origin.is_course_lab = scenarios::is_course_lab(options.guest->raft());
     return origin;
 }
 

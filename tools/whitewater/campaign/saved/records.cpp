@@ -183,6 +183,7 @@ std::string to_json(const Plan& plan) {
     json["features"] = plan.declared.names;
     if (plan.declared.is_whole) json["whole_server"] = true;
     if (!plan.declared.files_option.empty()) json["files_option"] = plan.declared.files_option;
+    if (plan.declared.lab_part) json["lab_parts"] = static_cast<int>(*plan.declared.lab_part) + 1;
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -211,6 +212,7 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),
                          .files_option = json.value("files_option", "")};
+        plan.declared.lab_part = scenarios::lab_part_numbered(json.value("lab_parts", 0U));
         plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
