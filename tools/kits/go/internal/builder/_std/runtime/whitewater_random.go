@@ -1,4 +1,38 @@
 // Random numbers that depend only on the seed, and the order of maps.
+//
+// A seed must give the same run whether or not it is recorded, and whatever its process has run
+// before. But a logger runs only while recording, and a lazy initialization only in the first run
+// of a process. So such code must not shift any later choice, and neither may an address.
+//
+// Each start of a server has two generators, both seeded from the seed of that start:
+//
+//   - `program` serves math/rand, math/rand/v2, crypto/rand, and the names of temporary files.
+//     rand.Seed has no effect. A source from rand.NewSource gives its usual numbers to the server
+//     that seeded it. Any other server, as with a package variable, gets numbers from its own
+//     `program` instead, so that n1's draws never shift n2's.
+//   - `choices` serves the scheduler: the next goroutine, the order in which a select tries its
+//     cases, and the order of timers that are due at the same instant.
+//
+// So one more call of rand.Intn shifts that server's later random numbers, but takes nothing from
+// the scheduler's. One more select does shift the scheduler's later choices.
+//
+// Maps draw from neither generator. Go gives each new map a random seed for its hash function, and
+// each `range` a random starting point. Here, both come from wwMapRandom, which only reads the
+// state of `choices` and the number of turns. The order of a map thus varies between seeds and
+// between turns, which finds code that relies on it. But making or iterating a map changes nothing
+// that comes later. The hash function itself is the same on all processors.
+//
+// That isn't enough for a key that holds a pointer, such as *peer or an interface, because its hash
+// depends on an address, which differs between runs. So each assignment to such a key gets a serial
+// number. An iterator first lists the keys, sorts them by those numbers, and shuffles them with
+// wwMapRandom. It skips keys that are deleted meanwhile, and never visits keys that are added. A
+// small map needs no list, because its slots don't depend on hashes. sync.Map always uses a list.
+//
+// For example, a leader assigns 20 peers to a map[*peer]bool. In one process, the first peer lies
+// at a lower address than the second, and in another process at a higher one. Both processes list
+// the keys in the order of their latest assignments, and apply the same shuffle, so both send their
+// heartbeats in the same order. A second loop right after the first gives that order again. After
+// the goroutine has slept, the shuffle is a new one.
 
 package runtime
 
@@ -96,16 +130,16 @@ type wwInsertions struct {
 
 //go:linkname wwNoteInsertion
 func wwNoteInsertion(hash uintptr) {
-	all := &wwOutside.insertions
+	insertions := &wwOutside.insertions
 	if w := wwOf(getg()); w != nil {
-		all = &w.insertions
+		insertions = &w.insertions
 	}
 	mp := acquirem() // all goroutines outside of simulated servers share the map
-	if all.numbers == nil {
-		all.numbers = map[uintptr]uint64{}
+	if insertions.numbers == nil {
+		insertions.numbers = map[uintptr]uint64{}
 	}
-	all.count++
-	all.numbers[hash] = all.count
+	insertions.count++
+	insertions.numbers[hash] = insertions.count
 	releasem(mp)
 }
 

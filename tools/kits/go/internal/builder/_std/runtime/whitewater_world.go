@@ -1,10 +1,50 @@
 // The scheduler of a simulated server. hooks.go says where Go's own code calls this file.
 //
-// A world extends a bubble of testing/synctest, which has a clock and timers, and which `go`
-// inherits. A goroutine of a world that becomes runnable waits in the world's queue, so Go's
-// scheduler never knows more than one. That one keeps its turn while it is preempted, in a system
-// call, or waiting for the collector, so none of these can change the order. The program has one
-// processor, so nothing here needs a lock.
+// Go's scheduler orders goroutines by real time, preemption, and the collector, so no run would
+// repeat. Each start of a server therefore gets a World, which extends a bubble of
+// testing/synctest: it has its own clock and timers, and `go` inherits it. A goroutine of a world
+// that becomes runnable waits in the world's queue, so Go's scheduler never knows more than one of
+// them. The program has one processor, so nothing here needs a lock.
+//
+// Steps. A step handles one event from Whitewater, such as a message, a finished save, or a tick.
+// The driver in package sim sets the clock to the event's time, and starts or wakes a goroutine for
+// the event. Then it repeats: fire the timers that are due (HasWork), and give a turn to a queued
+// goroutine that the seed chooses (RunOne). The step ends when the queue is empty and no timer is
+// due, so every goroutine is blocked or has ended. The driver then asks Whitewater for a tick at
+// the time of the earliest timer (Leave).
+//
+// Turns. A goroutine keeps its turn until it ends, calls runtime.Gosched, or blocks on a channel,
+// a select, a sleep, or a Mutex, RWMutex, Cond, or WaitGroup. Nothing else lets another one run:
+// not preemption, the collector, a real system call, or an atomic operation. Starting a goroutine,
+// or waking one by Unlock, close, or a send, only adds it to the queue, and the caller goes on.
+//
+// Interruptions. With only those switches, many races would never show. So just before each Lock,
+// RLock, send, receive, and select, the goroutine calls sim's interrupt. With the scenario's
+// chances, that makes it yield (it goes back into the queue) or stall (it sleeps, and so outlasts
+// the step). This happens only if the operation is in the library under test. A logger may take
+// locks only while a run is recorded, and interrupting it would make the recording differ.
+//
+// Time. Computing takes no simulated time: time.Now gives the same reading throughout a step, and
+// even a sleep of 1 ns lasts until a later step. (Only under package whole does the clock creep
+// forward within a step: see Spend.) A loop that polls under a lock would thus never end its step.
+// So each 2,000th lock or channel operation of the library in one step first sleeps for 2 ms. A
+// loop without any such operation can't be interrupted. After 3 s of real computing, the run fails
+// with "a goroutine never blocks".
+//
+// Choices. The seed also decides which ready case a select takes, the order of timers that are due
+// together, the order of maps, and all random numbers. whitewater_random.go explains those.
+//
+// For example, n2's election timer is due at 250 ms, and n1's RequestVote arrives just then.
+//
+//  1. The driver queues a new goroutine H for the request. The timer fires, and queues the
+//     goroutine T that has slept on it. The seed picks H. Another seed would pick T, and n2 would
+//     campaign before it sees the request.
+//  2. H locks the Raft's mutex, grants its vote, and blocks in Node.Save. T gets a turn, and blocks
+//     on the mutex. The queue is empty, so the step ends, still at 250 ms and without a reply.
+//  3. The disk takes 2 ms, and the next event wakes H at 252 ms. H unlocks the mutex, which queues
+//     T. But H keeps its turn, so it sends its reply and ends before T runs, also at 252 ms.
+//
+// If n2 crashes at 251 ms instead, Kill ends H and T where they are, and runs no deferred call.
 
 package runtime
 
