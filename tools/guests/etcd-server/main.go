@@ -68,6 +68,8 @@ type server struct {
 	highestRevision int64 // the highest revision in any answer so far
 }
 
+// start starts etcd, and returns before it is ready, because that takes a quorum. The server serves
+// clients only from then on.
 func start(m *whole.Machine) *server {
 	etcd, err := startOrJoin(m)
 	if err != nil {

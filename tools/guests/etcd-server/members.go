@@ -54,6 +54,7 @@ func (s *server) memberID(machine uint64) uint64 {
 	return 0
 }
 
+// Change makes one change of members through etcd's API. It may fail, and Whitewater asks again.
 func (s *server) Change(step []ww.Change) {
 	change := step[0]
 	urls := []string{urlOf(change.ID, peerPort).String()}

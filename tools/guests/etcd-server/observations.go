@@ -60,6 +60,8 @@ type result struct {
 	remove *pb.DeleteRangeResponse
 }
 
+// resultsOf pairs each operation with its response. For a transaction, those are the operations of
+// the branch that etcd has taken.
 func resultsOf(op clientv3.Op, r clientv3.OpResponse) (*pb.ResponseHeader, []result) {
 	switch {
 	case op.IsGet():
@@ -120,9 +122,9 @@ func (s *server) observeEvent(event *mvccpb.Event) {
 	s.observeKey(key, revision, after)
 }
 
-func (s *server) observeStore(revision int64, all []*mvccpb.KeyValue) {
-	text := fmt.Appendf(nil, "%d keys", len(all))
-	for _, kv := range all {
+func (s *server) observeStore(revision int64, pairs []*mvccpb.KeyValue) {
+	text := fmt.Appendf(nil, "%d keys", len(pairs))
+	for _, kv := range pairs {
 		s.observeKey(kv.Key, revision, kv)
 		text = fmt.Appendf(text, ", %s of revision %d", kv.Key, kv.ModRevision)
 	}

@@ -114,24 +114,24 @@ func (o *operation) defragment() error {
 
 func (o *operation) hash() error {
 	for _, revision := range o.roundRevisions() {
-		got, err := o.admin.HashKV(o.ctx, "", revision)
+		response, err := o.admin.HashKV(o.ctx, "", revision)
 		if err != nil {
 			return err
 		}
-		sequence := fmt.Sprint("hash-since-", max(0, got.CompactRevision))
-		o.Observe(sequence, uint64(revision), fmt.Append(nil, got.Hash))
+		sequence := fmt.Sprint("hash-since-", max(0, response.CompactRevision))
+		o.Observe(sequence, uint64(revision), fmt.Append(nil, response.Hash))
 	}
 	return nil
 }
 
 func (o *operation) readPast() error {
 	for _, revision := range o.roundRevisions() {
-		got, err := o.admin.Get(o.ctx, "",
+		response, err := o.admin.Get(o.ctx, "",
 			clientv3.WithPrefix(), clientv3.WithRev(revision), clientv3.WithSerializable())
 		if err != nil {
 			return err
 		}
-		o.observeStore(revision, got.Kvs)
+		o.observeStore(revision, response.Kvs)
 	}
 	return nil
 }

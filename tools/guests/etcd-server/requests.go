@@ -29,25 +29,27 @@ func (s *server) Execute(request ww.Request) (answer ww.Result, err error) {
 	return answer, err
 }
 
-func (s *server) execute(ctx context.Context, r ww.Request) (answer ww.Result, err error) {
-	switch r.Kind {
+// execute performs a client's request with etcd's own operations.
+func (s *server) execute(ctx context.Context, request ww.Request) (answer ww.Result, err error) {
+	switch request.Kind {
 	case ww.Get:
-		var found *mvccpb.KeyValue
-		found, err = s.get(ctx, r.Key)
-		if answer.NoMatch = found == nil; found != nil {
-			answer.Value = string(found.Value)
+		var stored *mvccpb.KeyValue
+		stored, err = s.get(ctx, request.Key)
+		answer.NoMatch = stored == nil
+		if stored != nil {
+			answer.Value = string(stored.Value)
 		}
 	case ww.Put:
-		_, err = s.do(ctx, put(r.Key, r.Value))
+		_, err = s.do(ctx, put(request.Key, request.Value))
 	case ww.Delete:
-		_, err = s.do(ctx, remove(r.Key))
+		_, err = s.do(ctx, remove(request.Key))
 	case ww.Cas:
 		var hasWritten bool
-		hasWritten, err = s.putIf(ctx,
-			clientv3.Compare(clientv3.Value(r.Key), "=", r.Expected), r.Key, r.Value)
+		isExpected := clientv3.Compare(clientv3.Value(request.Key), "=", request.Expected)
+		hasWritten, err = s.putIf(ctx, isExpected, request.Key, request.Value)
 		answer.NoMatch = !hasWritten
 	case ww.Append:
-		err = s.appendTo(ctx, r.Key, r.Value)
+		err = s.appendTo(ctx, request.Key, request.Value)
 	}
 	return answer, err
 }
@@ -111,9 +113,9 @@ func (s *server) do(ctx context.Context, op clientv3.Op) (clientv3.OpResponse, e
 	return response, nil
 }
 
-func first(found []*mvccpb.KeyValue) *mvccpb.KeyValue {
-	if len(found) == 0 {
+func first(pairs []*mvccpb.KeyValue) *mvccpb.KeyValue {
+	if len(pairs) == 0 {
 		return nil
 	}
-	return found[0]
+	return pairs[0]
 }

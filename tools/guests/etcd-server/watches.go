@@ -93,6 +93,8 @@ func (w *watchStream) send(request *pb.WatchRequest) (err error) {
 	return w.stream.Send(request)
 }
 
+// read passes each response to its watch, or to all of them, until the stream ends. It waits while
+// the stream is paused, like a slow client.
 func (w *watchStream) read() {
 	for {
 		response, err := w.stream.Recv()
@@ -111,6 +113,8 @@ func (w *watchStream) read() {
 	}
 }
 
+// receive handles one response for a watch. If a compaction has canceled the watch, it begins a new
+// one at the oldest revision that is left. A response without events reports progress.
 func (w *watchStream) receive(to *watch, response *pb.WatchResponse) {
 	switch revision := response.Header.Revision; {
 	case response.Created:
@@ -138,18 +142,20 @@ func (w *watch) hasBegunBy(revision int64) bool {
 	return w.subscriber != nil || w.request.StartRevision != 0 || revision >= w.createdAt
 }
 
+// deliver reports a watch's events to the checks. The events of one revision become one
+// observation, because a transaction changes several keys at once.
 func (w *watchStream) deliver(to *watch, events []*mvccpb.Event) {
-	var made changes
+	var written changes
 	for i, event := range events {
 		if event.Type == clientv3.EventTypeDelete {
-			made.remove(event.Kv.Key)
+			written.remove(event.Kv.Key)
 		} else {
-			made.put(event.Kv.Key, event.Kv.Value)
+			written.put(event.Kv.Key, event.Kv.Value)
 		}
 		revision := event.Kv.ModRevision
 		if i+1 == len(events) || events[i+1].Kv.ModRevision != revision {
-			w.subscriberOf(to, revision).Observe(uint64(revision), made.text())
-			made = nil
+			w.subscriberOf(to, revision).Observe(uint64(revision), written.text())
+			written = nil
 		}
 		w.server.observeEvent(event)
 	}

@@ -24,14 +24,16 @@ func (s *server) applySoon(b batch) {
 	s.batches = append(s.batches, b)
 }
 
+// applyNextBatch applies the oldest batch of committed entries, and sends the responses that have
+// waited for it. It also reacts to a change of members that has taken the leader's vote.
 func (s *server) applyNextBatch() {
-	b := takeFirst(&s.batches)
+	oldest := takeFirst(&s.batches)
 	couldLeaderVote := s.voterField(s.soft.Lead) != 0
-	for _, e := range b.entries {
-		s.apply(e)
+	for _, committed := range oldest.entries {
+		s.apply(committed)
 	}
-	s.send(b.responses)
-	if b.endsReady {
+	s.send(oldest.responses)
+	if oldest.endsReady {
 		s.advance()
 	}
 	s.leaveJointConfiguration()

@@ -116,6 +116,8 @@ func (in *decoder) bytes() []byte {
 	return in.data[in.next-size : in.next : in.next]
 }
 
+// entries decodes a list of entries. The fields of an entry are pointers, so it allocates all
+// entries and their fields in one block, for speed.
 func (in *decoder) entries() []*pb.Entry {
 	count := in.varint()
 	if count == 0 {

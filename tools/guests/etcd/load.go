@@ -11,6 +11,7 @@ import (
 	"whitewater/ww"
 )
 
+// load builds the library's storage from what has survived on the simulated disk.
 func load(harness *ww.Harness, from *ww.Start) *disk {
 	d := &disk{
 		MemoryStorage: raft.NewMemoryStorage(),
@@ -39,6 +40,7 @@ func (d *disk) InitialState() (hardState, confState, error) {
 	return state, d.initialMembers, err
 }
 
+// loadMembers returns the members in the saved snapshot, or without one, the cluster's first.
 func loadMembers(from *ww.Start) *pb.ConfState {
 	members := &pb.ConfState{}
 	if from.Snapshot.Index != 0 {
@@ -55,6 +57,7 @@ func loadMembers(from *ww.Start) *pb.ConfState {
 	return members
 }
 
+// loadLog puts the saved snapshot and entries into the MemoryStorage.
 func (d *disk) loadLog(from *ww.Start) {
 	entries := make([]entry, len(from.Entries))
 	for i, saved := range from.Entries {

@@ -9,6 +9,8 @@ import (
 	"whitewater/ww"
 )
 
+// send encodes and sends the library's messages, with the fields that the checks read. A message to
+// this server itself goes straight back into the library.
 func (s *server) send(messages []message) {
 	for _, m := range messages {
 		to := get(m.To)

@@ -34,6 +34,9 @@ func takeFirst[T any](queue *[]T) T {
 	return first
 }
 
+// handleReady takes one Ready from the library, and begins its write. The messages and the
+// committed entries go with that write. Only a leader may send beside its save, if an option says
+// so.
 func (s *server) handleReady() {
 	ready := s.node.Ready()
 	s.logReady(&ready)

@@ -22,6 +22,8 @@ var roles = [...]ww.Role{
 
 func (s *server) leads() bool { return s.soft.RaftState == raft.StateLeader }
 
+// Status reports the state that the library has published in its Readys. It asks for a tick at the
+// earliest time at which the library or the adapter has something to do.
 func (s *server) Status() ww.Status {
 	status := &s.status
 	status.Role, status.Leader = roles[s.soft.RaftState], s.soft.Lead

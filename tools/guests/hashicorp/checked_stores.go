@@ -41,8 +41,8 @@ func (c checkedLog) GetLog(index uint64, entry *raft.Log) (err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		found := entryOf(entry)
-		return &found, nil
+		stored := entryOf(entry)
+		return &stored, nil
 	})
 	return err
 }
@@ -85,6 +85,8 @@ type checkedStable struct {
 	writing sync.Mutex
 }
 
+// SetUint64 writes a number to the real store, and tells Whitewater what that write promises. With
+// atomic votes, the term of a vote is only remembered here, and not yet written.
 func (c *checkedStable) SetUint64(key []byte, value uint64) error {
 	c.writing.Lock()
 	defer c.writing.Unlock()
@@ -94,7 +96,8 @@ func (c *checkedStable) SetUint64(key []byte, value uint64) error {
 		m.enter(value)
 		change = ww.Save{Term: m.term, VotedFor: m.votedFor}
 	case voteTermKey:
-		if c.voteTerm = value; m.node.Options["votes"] == "atomic" {
+		c.voteTerm = value
+		if m.node.Options["votes"] == "atomic" {
 			return nil
 		}
 	}

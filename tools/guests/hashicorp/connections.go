@@ -127,10 +127,10 @@ func (c *connections) begin(to uint64, request ww.Message) *call {
 }
 
 // await returns the data of the reply. After an error, the request may have been handled.
-func (c *connections) await(k *call) ([]byte, error) {
-	k.deadline = time.Now().Add(c.timeout)
-	<-k.ended
-	return k.reply, k.err
+func (c *connections) await(pending *call) ([]byte, error) {
+	pending.deadline = time.Now().Add(c.timeout)
+	<-pending.ended
+	return pending.reply, pending.err
 }
 
 func (c *connections) end(finished *call, reply []byte, err error) {
@@ -145,13 +145,13 @@ func (c *connections) tend() {
 	for len(c.open) > 0 {
 		time.Sleep(firstPause / 2)
 		now := time.Now()
-		for _, k := range slices.Clone(c.open) {
-			if !now.Before(k.deadline) {
-				c.end(k, nil, sim.ErrTimeout)
-			} else if !now.Before(k.nextAsk) {
-				k.pause *= 2
-				k.nextAsk = now.Add(k.pause)
-				c.tell(asksForStatus, k.id)
+		for _, pending := range slices.Clone(c.open) {
+			if !now.Before(pending.deadline) {
+				c.end(pending, nil, sim.ErrTimeout)
+			} else if !now.Before(pending.nextAsk) {
+				pending.pause *= 2
+				pending.nextAsk = now.Add(pending.pause)
+				c.tell(asksForStatus, pending.id)
 			}
 		}
 	}
@@ -183,6 +183,9 @@ func (c *connections) sendAgain(to uint64, sent *sentMessage) {
 	}
 }
 
+// receive handles a message of a call: its request, its reply, or a question about either. A caller
+// that has no reply yet asks for the status, and whichever message was lost is then sent again, as
+// TCP would do.
 func (c *connections) receive(from uint64, message ww.Message) {
 	next := func() uint64 {
 		number, size := binary.Uvarint(message.Data)
@@ -195,8 +198,8 @@ func (c *connections) receive(from uint64, message ww.Message) {
 	case isRequest:
 		c.serve(id, message)
 	case isReply:
-		if k := c.find(id); k != nil {
-			c.end(k, message.Data, nil)
+		if pending := c.find(id); pending != nil {
+			c.end(pending, message.Data, nil)
 		}
 	case asksForStatus:
 		if reply, hasArrived := c.replies[id]; !hasArrived {
@@ -205,10 +208,11 @@ func (c *connections) receive(from uint64, message ww.Message) {
 			c.tell(hasReplied, id)
 		}
 	case lacksRequest:
-		if k := c.find(id); k != nil && k.receiver == incarnation {
-			c.sendAgain(from, &k.request)
-		} else if k != nil { // the receiver has restarted, and may have handled the request before
-			c.end(k, nil, errReset)
+		if pending := c.find(id); pending != nil && pending.receiver == incarnation {
+			c.sendAgain(from, &pending.request)
+		} else if pending != nil {
+			// The receiver has restarted, and may have handled the request before.
+			c.end(pending, nil, errReset)
 		}
 	case hasReplied:
 		if c.find(id) != nil {
@@ -221,14 +225,16 @@ func (c *connections) receive(from uint64, message ww.Message) {
 
 // find returns the open call with this ID, or nil.
 func (c *connections) find(id callID) *call {
-	for _, k := range c.open {
-		if k.id == id {
-			return k
+	for _, pending := range c.open {
+		if pending.id == id {
+			return pending
 		}
 	}
 	return nil
 }
 
+// serve handles a request at most once. It keeps the latest replies, so that a lost one can be sent
+// again.
 func (c *connections) serve(id callID, request ww.Message) {
 	if _, hasArrived := c.replies[id]; hasArrived {
 		return

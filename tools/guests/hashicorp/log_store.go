@@ -56,16 +56,17 @@ func (s *logStore) FirstIndex() (uint64, error) { return s.first, s.faults.oneIn
 func (s *logStore) LastIndex() (uint64, error)  { return s.last, s.faults.oneIn(oddsForOthers) }
 
 func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
-	found := s.entries[index]
-	if found == nil {
+	stored := s.entries[index]
+	if stored == nil {
 		return raft.ErrLogNotFound
 	}
-	*entry = *found
+	*entry = *stored
 	return nil
 }
 
 func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
+// StoreLogs saves entries, and returns once they are durable. Only then can the library read them.
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	if err := s.faults.oneIn(oddsForLog); err != nil {
 		return err
@@ -115,6 +116,8 @@ func (s *logStore) removing(from, to, first uint64) ww.Save {
 	return ww.Save{FirstIndex: from}
 }
 
+// remove deletes the entries in a range of indexes from memory, including both ends, and finds the
+// new first and last index.
 func (s *logStore) remove(from, to uint64) {
 	for index := from; index <= to; index++ {
 		delete(s.entries, index)

@@ -82,6 +82,7 @@ type savedState struct {
 	State []byte
 }
 
+// Restore replaces the applied state by a snapshot's, unless Whitewater has already done so.
 func (m *machine) Restore(source io.ReadCloser) error {
 	data, err := io.ReadAll(source)
 	if err != nil {

@@ -64,6 +64,8 @@ type server struct {
 	isStopping  bool
 }
 
+// start builds the stores, the transport, and the state machine that the options choose, and starts
+// the library on them.
 func start(n *sim.Node) *server {
 	faults := &storeErrors{}
 	s := &server{Node: n, traffic: newTraffic()}

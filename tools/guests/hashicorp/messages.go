@@ -93,6 +93,8 @@ func lastEntryOf(a *raft.AppendEntriesRequest) (index, term uint64) {
 	return last.Index, last.Term
 }
 
+// describeReply returns the fields of a reply that the checks read. The library's replies don't say
+// which index they acknowledge, so that comes from the request.
 func describeReply(request, response any) ww.Message {
 	switch r := response.(type) {
 	case *raft.AppendEntriesResponse:

@@ -65,6 +65,8 @@ var options = []ww.Option{
 // The stores are the adapter's own, or real ones that write files, beside a FileSnapshotStore.
 var storeOption = ww.Option{Name: "store", Values: storeNames}
 
+// newConfig returns the library's default configuration, changed by the scenario's settings and
+// options.
 func newConfig(n *sim.Node) *raft.Config {
 	const largestBatch = 1024 // the largest MaxAppendEntries that the library accepts
 	config := raft.DefaultConfig()

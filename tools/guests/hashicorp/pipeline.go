@@ -42,6 +42,8 @@ type pipeline struct {
 	isBroken  bool // a reset or a timeout has occurred, which would close a real connection
 }
 
+// AppendEntriesPipeline opens a pipeline to a follower, with the depth that the option `pipeline`
+// chooses.
 func (t *transport) AppendEntriesPipeline(to raft.ServerID,
 	_ raft.ServerAddress) (raft.AppendPipeline, error) {
 	depth := defaultDepth

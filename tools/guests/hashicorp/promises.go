@@ -61,6 +61,8 @@ func (s *server) await(name string, call func() raft.Future) error {
 	return err
 }
 
+// checkPromises starts the goroutines that follow the library's notifications, and that regularly
+// check them and the open calls.
 func (s *server) checkPromises() {
 	p := &s.promises
 	p.areChecked, p.failedPolls = true, map[string]int{}
@@ -124,6 +126,8 @@ func (s *server) answersAtOnce() bool {
 	return err != raft.ErrRaftShutdown && time.Since(asked) == 0
 }
 
+// checkNotifications compares what the library's channels, observers, and getters say with its
+// state. They may lag behind for a moment, so only a lasting difference fails the run.
 func (s *server) checkNotifications() {
 	p, state := &s.promises, s.raft.State()
 	s.requireSoon(p.byLeaderCh == (state == raft.Leader), "LeaderCh contradicts State")
@@ -144,7 +148,8 @@ func (s *server) checkNotifications() {
 // notification may still be on its way.
 func (s *server) requireSoon(isKept bool, reason string) {
 	polls := s.promises.failedPolls
-	if polls[reason]++; isKept {
+	polls[reason]++
+	if isKept {
 		polls[reason] = 0
 	}
 	s.require(polls[reason] < mostIdlePolls, reason)

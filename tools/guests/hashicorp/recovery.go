@@ -26,9 +26,10 @@ func (s *server) openFiles() (raft.LogStore, raft.StableStore, raft.SnapshotStor
 	if err != nil {
 		s.Halt(err)
 	}
-	s.Recover(func() (found ww.Save, err error) {
-		err = errors.Join(s.readKeys(&found), s.readLog(&found), s.readSnapshot(snapshots, &found))
-		return found, err
+	s.Recover(func() (recovered ww.Save, err error) {
+		err = errors.Join(s.readKeys(&recovered), s.readLog(&recovered),
+			s.readSnapshot(snapshots, &recovered))
+		return recovered, err
 	})
 	return checkedLog{s.files, s.log}, &checkedStable{StableStore: s.files, memory: s.stable},
 		checkedSnapshots{snapshots, s.snapshots}
@@ -51,7 +52,9 @@ func (s *server) bootstrapFiles() error {
 	return s.files.StoreLog(s.log.entries[1])
 }
 
-func (s *server) readKeys(found *ww.Save) error {
+// readKeys reads the term and the vote from the real store into `recovered`. The library saves the
+// term of a vote under its own key, so the vote counts only if that is the current term.
+func (s *server) readKeys(recovered *ww.Save) error {
 	term, termErr := s.files.GetUint64([]byte(termKey))
 	voteTerm, voteErr := s.files.GetUint64([]byte(voteTermKey))
 	candidate, candidateErr := s.files.Get([]byte(candidateKey))
@@ -61,21 +64,22 @@ func (s *server) readKeys(found *ww.Save) error {
 		}
 	}
 	if voteTerm != 0 {
-		found.Keys = append(found.Keys, numberKey(voteTermKey, voteTerm))
+		recovered.Keys = append(recovered.Keys, numberKey(voteTermKey, voteTerm))
 	}
 	if len(candidate) > 0 {
-		found.Keys = append(found.Keys, ww.Key{Name: candidateKey, Value: candidate})
+		recovered.Keys = append(recovered.Keys, ww.Key{Name: candidateKey, Value: candidate})
 	}
-	if found.Term = term; voteTerm == term {
-		found.VotedFor = idOf(candidate)
+	recovered.Term = term
+	if voteTerm == term {
+		recovered.VotedFor = idOf(candidate)
 	}
-	s.stable.term, s.stable.votedFor = found.Term, found.VotedFor
+	s.stable.term, s.stable.votedFor = recovered.Term, recovered.VotedFor
 	return nil
 }
 
-// readLog reads the log backward into `found`. It stops at a gap, which an installed snapshot may
-// have left.
-func (s *server) readLog(found *ww.Save) error {
+// readLog reads the log backward into `recovered`. It stops at a gap, which an installed snapshot
+// may have left.
+func (s *server) readLog(recovered *ww.Save) error {
 	first, firstErr := s.files.FirstIndex()
 	last, lastErr := s.files.LastIndex()
 	if err := errors.Join(firstErr, lastErr); err != nil {
@@ -88,14 +92,15 @@ func (s *server) readLog(found *ww.Save) error {
 		} else if err != nil {
 			return err
 		}
-		found.FirstIndex, found.Entries = index, append(found.Entries, entryOf(&entry))
+		recovered.FirstIndex, recovered.Entries = index, append(recovered.Entries, entryOf(&entry))
 		s.log.put(entry)
 	}
-	slices.Reverse(found.Entries)
+	slices.Reverse(recovered.Entries)
 	return nil
 }
 
-func (s *server) readSnapshot(snapshots raft.SnapshotStore, found *ww.Save) error {
+// readSnapshot reads the newest snapshot of the real store into `recovered`, if there is one.
+func (s *server) readSnapshot(snapshots raft.SnapshotStore, recovered *ww.Save) error {
 	list, err := snapshots.List()
 	if err != nil || len(list) == 0 {
 		return err
@@ -110,7 +115,7 @@ func (s *server) readSnapshot(snapshots raft.SnapshotStore, found *ww.Save) erro
 	if newest.data, err = io.ReadAll(source); err != nil {
 		return err
 	}
-	found.Snapshot, found.KeepsLog = newest.describe(), true
+	recovered.Snapshot, recovered.KeepsLog = newest.describe(), true
 	s.snapshots.add(newest)
 	return nil
 }

@@ -88,8 +88,8 @@ func (s *server) hasCommittedIn(term uint64) bool {
 	if entry := s.log.entries[index]; entry != nil {
 		return entry.Term == term
 	}
-	all := s.snapshots.all
-	return len(all) > 0 && all[0].Index == index && all[0].Term == term
+	snapshots := s.snapshots.all
+	return len(snapshots) > 0 && snapshots[0].Index == index && snapshots[0].Term == term
 }
 
 // followLeadership records each notification of NotifyCh, and starts a new leader's barrier. It

@@ -35,9 +35,9 @@ type snapshot struct {
 func newSnapshotStore(n *sim.Node, faults *storeErrors) *snapshotStore {
 	s := &snapshotStore{node: n, faults: faults, saved: n.Snapshot.Index}
 	if n.Snapshot.Index != 0 {
-		found := &snapshot{data: sim.Encode(savedState{n.Snapshot.Index, n.Snapshot.State})}
-		sim.Decode(n.Snapshot.Metadata, &found.SnapshotMeta)
-		s.all = append(s.all, found)
+		restored := &snapshot{data: sim.Encode(savedState{n.Snapshot.Index, n.Snapshot.State})}
+		sim.Decode(n.Snapshot.Metadata, &restored.SnapshotMeta)
+		s.all = append(s.all, restored)
 	}
 	return s
 }

@@ -102,6 +102,8 @@ func (t *transport) await(begun *call, reply any) error {
 	return decodeReply(answer, reply)
 }
 
+// handle passes a request to the library, and waits for its response. A request of a pipeline first
+// waits for the earlier ones, as it would on one TCP connection.
 func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
 	rpc, slot := decodeRequest(request)
 	if slot != (place{}) {

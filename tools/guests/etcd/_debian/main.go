@@ -76,35 +76,36 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	return s
 }
 
-func (s *server) Step(e ww.Event) {
+func (s *server) Step(event ww.Event) {
 	drawFrom(s.random)
-	switch e.Kind {
+	switch event.Kind {
 	case ww.Tick:
-		s.nextTick = e.Now + s.tickInterval
+		s.nextTick = event.Now + s.tickInterval
 		s.node.Tick()
 		s.retireIfRemoved()
 	case ww.Received:
 		var message raftpb.Message
-		check(message.Unmarshal(e.Data))
+		check(message.Unmarshal(event.Data))
 		s.node.Step(message) // an error only says that the message was ignored
 	case ww.Propose:
-		if s.node.Propose(e.Data) != nil {
-			s.Refuse(e.ID, s.node.BasicStatus().Lead)
+		if s.node.Propose(event.Data) != nil {
+			s.Refuse(event.ID, s.node.BasicStatus().Lead)
 		}
 	case ww.Read:
 		if s.node.BasicStatus().Lead == raft.None {
-			s.Refuse(e.ID, 0) // package raft would silently drop a read without a leader
+			s.Refuse(event.ID, 0) // package raft would silently drop a read without a leader
 		} else {
-			s.node.ReadIndex(append(bytesOf(e.ID), s.life...))
+			s.node.ReadIndex(append(bytesOf(event.ID), s.life...))
 		}
 	case ww.ChangeMembers:
-		target, isJoint := e.Members()
+		target, isJoint := event.Members()
 		s.changeMembers(confStateOf(target), isJoint)
 	case ww.TransferLeadership:
-		s.node.TransferLeader(e.Peer)
+		s.node.TransferLeader(event.Peer)
 	case ww.SnapshotTaken:
-		if e.ID >= s.told.MembersIndex { // skip a snapshot from before the latest change of members
-			s.compact(e.ID, e.Data, s.members)
+		// Skip a snapshot from before the latest change of members.
+		if event.ID >= s.told.MembersIndex {
+			s.compact(event.ID, event.Data, s.members)
 		}
 	}
 	s.handleReady()

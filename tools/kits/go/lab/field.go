@@ -17,21 +17,21 @@ type field struct {
 // fieldsIn lists the fields of a struct, with those first that are least nested.
 func fieldsIn(outer reflect.Type) (fields []field) {
 	const deepest = 4
-	for open := []field{{typ: outer}}; len(open) > 0; open = open[1:] {
-		f := open[0]
-		for f.typ.Kind() == reflect.Pointer {
-			f.typ = f.typ.Elem()
+	for queue := []field{{typ: outer}}; len(queue) > 0; queue = queue[1:] {
+		next := queue[0]
+		for next.typ.Kind() == reflect.Pointer {
+			next.typ = next.typ.Elem()
 		}
-		if f.typ.Kind() != reflect.Struct {
-			fields = append(fields, f)
+		if next.typ.Kind() != reflect.Struct {
+			fields = append(fields, next)
 		}
-		if len(f.steps) == deepest || f.typ == reflect.TypeOf(Persister{}) {
+		if len(next.steps) == deepest || next.typ == reflect.TypeOf(Persister{}) {
 			continue
-		} else if f.typ.Kind() == reflect.Slice {
-			open = append(open, f.inner("[0]", 0, f.typ.Elem()))
+		} else if next.typ.Kind() == reflect.Slice {
+			queue = append(queue, next.inner("[0]", 0, next.typ.Elem()))
 		}
-		for i := 0; f.typ.Kind() == reflect.Struct && i < f.typ.NumField(); i++ {
-			open = append(open, f.inner("."+f.typ.Field(i).Name, i, f.typ.Field(i).Type))
+		for i := 0; next.typ.Kind() == reflect.Struct && i < next.typ.NumField(); i++ {
+			queue = append(queue, next.inner("."+next.typ.Field(i).Name, i, next.typ.Field(i).Type))
 		}
 	}
 	return fields

@@ -144,61 +144,67 @@ func (s *server) warnOf(f *fields) {
 
 // describeRequest fills in the fields that Whitewater's checks read. isClear is false if the
 // request lacks fields without which it is unknown what a successful reply acknowledges.
-func (s *server) describeRequest(method string, f *fields) (m ww.Message, isClear bool) {
-	defer s.warnOf(f)
-	m.Term = f.number("Term")
-	index := func(name string) uint64 { return uint64(atLeast0(f.integer(name) + s.indexShift)) }
-	m.Kind = kindOf(method)
-	if flag := f.named("PreVote"); flag.Kind() == reflect.Bool && flag.Bool() {
-		m.Kind = ww.PreVote
+func (s *server) describeRequest(method string,
+	request *fields) (message ww.Message, isClear bool) {
+	defer s.warnOf(request)
+	message.Term = request.number("Term")
+	index := func(name string) uint64 {
+		return uint64(atLeast0(request.integer(name) + s.indexShift))
 	}
-	switch m.Kind {
+	message.Kind = kindOf(method)
+	if flag := request.named("PreVote"); flag.Kind() == reflect.Bool && flag.Bool() {
+		message.Kind = ww.PreVote
+	}
+	switch message.Kind {
 	case ww.RequestVote:
-		m.Index, m.LastTerm = index("LastLogIndex"), f.number("LastLogTerm")
+		message.Index, message.LastTerm = index("LastLogIndex"), request.number("LastLogTerm")
 	case ww.InstallSnapshot:
-		m.Index = index("LastIncludedIndex")
+		message.Index = index("LastIncludedIndex")
 	case ww.AppendEntries:
-		m.CommitIndex = index("LeaderCommit")
-		lacked := len(f.missing)
-		prevIndex, prevTerm := f.integer("PrevLogIndex")+s.indexShift, f.number("PrevLogTerm")
-		entries := f.ofKind("Entries", reflect.Slice)
-		if len(f.missing) > lacked {
-			return m, false
+		message.CommitIndex = index("LeaderCommit")
+		missingBefore := len(request.missing)
+		prevIndex := request.integer("PrevLogIndex") + s.indexShift
+		prevTerm := request.number("PrevLogTerm")
+		entries := request.ofKind("Entries", reflect.Slice)
+		if len(request.missing) > missingBefore {
+			return message, false
 		}
 		// A solution that sends its dummy entry, too, has a PrevLogIndex of -1.
-		m.PrevIndex, m.PrevTerm = uint64(atLeast0(prevIndex)), prevTerm
-		m.Index, m.LastTerm = uint64(atLeast0(prevIndex+entries.Len())), m.PrevTerm
+		message.PrevIndex, message.PrevTerm = uint64(atLeast0(prevIndex)), prevTerm
+		message.Index = uint64(atLeast0(prevIndex + entries.Len()))
+		message.LastTerm = message.PrevTerm
 		if entries.Len() > 0 {
 			last := fieldsOf(entries.Index(entries.Len() - 1).Interface())
-			m.LastTerm = last.number("Term")
+			message.LastTerm = last.number("Term")
 			s.warnOf(last)
 		}
 	case ww.OtherMessage:
-		f.missing = append(f.missing, "a known method in place of "+method)
+		request.missing = append(request.missing, "a known method in place of "+method)
 	}
-	return m, m.Term != 0
+	return message, message.Term != 0
 }
 
 // describeReply fills in the fields that Whitewater's checks read, as far as the reply has them.
-func (s *server) describeReply(request ww.Message, f *fields) ww.Message {
+func (s *server) describeReply(request ww.Message, reply *fields) ww.Message {
 	if request.Kind == ww.OtherMessage {
 		return ww.Message{}
 	}
-	defer s.warnOf(f)
-	m := ww.Message{Kind: request.Kind + 1, Term: f.number("Term")}
+	defer s.warnOf(reply)
+	replyKind := request.Kind + 1 // the kind of each reply follows that of its request
+	message := ww.Message{Kind: replyKind, Term: reply.number("Term")}
 	if request.Kind == ww.AppendEntries {
-		m.Answer = f.answer("Success")
+		message.Answer = reply.answer("Success")
 	} else if request.Kind != ww.InstallSnapshot {
-		m.Answer = f.answer("VoteGranted")
+		message.Answer = reply.answer("VoteGranted")
 	}
-	if m.Answer != ww.Accepted {
-		return m
+	if message.Answer != ww.Accepted {
+		return message
 	}
-	m.Term = request.Term // many solutions reply with the term that they had before
+	message.Term = request.Term // many solutions reply with the term that they had before
 	hasEntries := request.Index > request.PrevIndex
 	if request.Kind == ww.AppendEntries &&
 		(hasEntries || s.disk.saved.holds(request.PrevIndex, request.PrevTerm)) {
-		m.Index = request.Index
+		message.Index = request.Index
 	}
-	return m
+	return message
 }

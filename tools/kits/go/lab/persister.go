@@ -30,6 +30,7 @@ type diskContents struct {
 // The solution's bytes are saved in blocks of this size, so that a save writes only changed blocks.
 const blockSize = 512
 
+// load fills the persister with what has survived on the server's disk.
 func (p *Persister) load(s *server) *Persister {
 	for i := 0; s.Keys[strconv.Itoa(i)] != nil; i++ {
 		p.state = append(p.state, s.Keys[strconv.Itoa(i)]...)
@@ -89,6 +90,8 @@ func (p *Persister) saveForSolution() {
 	}
 }
 
+// flush writes the solution's current state to Whitewater's disk, if it has changed. It ends the
+// run instead if the log doesn't begin right after the saved snapshot.
 func (p *Persister) flush() {
 	snapshot, status := decodeSnapshot(p.snapshot), p.server.status()
 	if status.Log.length > 0 && status.Log.entry(0).Term == 0 {
@@ -111,20 +114,20 @@ func (c *diskContents) update(status Status, snapshot labSnapshot, state []byte)
 			State: snapshot.State, Metadata: sim.Encode(snapshot.position)}
 		c.entries = nil // forget the saved entries, so that all are written again
 	}
-	same := 0
-	for same < len(c.entries) && status.Log.has(same, c.entries[same]) {
-		same++
+	unchanged := 0
+	for unchanged < len(c.entries) && status.Log.has(unchanged, c.entries[unchanged]) {
+		unchanged++
 	}
-	if same < len(c.entries) || same < status.Log.length || save.Snapshot.Index != 0 {
-		save.FirstIndex = snapshot.Index + uint64(same) + 1
+	if unchanged < len(c.entries) || unchanged < status.Log.length || save.Snapshot.Index != 0 {
+		save.FirstIndex = snapshot.Index + uint64(unchanged) + 1
 	}
-	for position := same; position < status.Log.length; position++ {
+	for position := unchanged; position < status.Log.length; position++ {
 		save.Entries = append(save.Entries, status.Log.entry(position))
 	}
 	hasChanged := save.Term != c.term || save.VotedFor != c.votedFor || save.FirstIndex != 0 ||
 		len(save.Keys) > 0
 	*c = diskContents{save.Term, save.VotedFor, snapshot.Index,
-		append(c.entries[:same], save.Entries...), state}
+		append(c.entries[:unchanged], save.Entries...), state}
 	return save, hasChanged
 }
 

@@ -54,17 +54,18 @@ func (t *trial) recognize(named map[string]string) (layout, []string) {
 	r.layout = layout{Parts: "A", ElectionTimeout: t.electionTimeout(), Fields: map[string]string{}}
 	r.recognizeElections()
 	// The samples with a snapshot are the last ones.
-	plain := sort.Search(len(t.samples), func(i int) bool { return t.samples[i].hasSnapshot })
+	hasSnapshot := func(i int) bool { return t.samples[i].hasSnapshot }
+	beforeSnapshot := sort.Search(len(t.samples), hasSnapshot)
 	if t.commands > 0 {
 		r.Parts = "AB"
-		r.recognizeLog(t.samples[:plain])
+		r.recognizeLog(t.samples[:beforeSnapshot])
 		if len(t.servers[0].disk.state) > 0 && t.tries("C") {
 			r.Parts = "ABC"
 		}
 	}
-	if r.Parts == "ABC" && plain < len(t.samples) && len(r.questions) == 0 {
+	if r.Parts == "ABC" && beforeSnapshot < len(t.samples) && len(r.questions) == 0 {
 		r.Parts = "ABCD"
-		r.recognizeSnapshots(t.samples[plain:])
+		r.recognizeSnapshots(t.samples[beforeSnapshot:])
 	}
 	return r.layout, r.questions
 }
@@ -76,6 +77,8 @@ func (t *trial) electionTimeout() time.Duration {
 	return timeouts[len(timeouts)/8].Truncate(10*time.Millisecond) + 10*time.Millisecond
 }
 
+// recognizeElections finds the fields for the term, the vote, and the role, by comparing them with
+// what GetState has said. The trial's leader must have voted for itself.
 func (r *recognizer) recognizeElections() {
 	r.choose(currentTerm, "term|epoch", r.samples, func(f field, s sample) bool {
 		return s.values[f.name] == s.term
@@ -92,6 +95,8 @@ func (r *recognizer) recognizeElections() {
 	r.Leader, r.Follower = leader.values[name], follower.values[name]
 }
 
+// recognizeLog finds the fields for the log and the commit index. It also learns how many dummy
+// entries a new log has, and whether the solution counts its entries from 0.
 func (r *recognizer) recognizeLog(samples []sample) {
 	log := r.choose(logEntries, "", samples, func(f field, s sample) bool {
 		_, _, isLog := f.partsOfEntry()
@@ -112,6 +117,8 @@ func (r *recognizer) recognizeLog(samples []sample) {
 	}
 }
 
+// recognizeSnapshots finds the fields for the snapshot's index and term. They are those that the
+// snapshot has changed to the commit index and the term that the leader had just before.
 func (r *recognizer) recognizeSnapshots(samples []sample) {
 	commit, first := r.Fields[commitIndex], samples[0]
 	shift := func(name string, s sample) int {
@@ -140,20 +147,21 @@ func (r *recognizer) recognizeSnapshots(samples []sample) {
 // from the paper is right even if it doesn't fit, as when a new leader erases its votedFor.
 func (r *recognizer) choose(variable, words string, samples []sample,
 	fits func(field, sample) bool) string {
-	best, most := "", len(samples)*9/10
+	best, bestCount := "", len(samples)*9/10
 	named, isNamed := r.named[variable]
 	usualName := `(^|\.)` + strings.Replace(variable, votedFor, "voted?(for|to)?", 1) + "$"
-	for _, f := range r.fields {
-		count := 0
-		for _, taken := range samples {
-			if fits(f, taken) {
-				count++
+	for _, candidate := range r.fields {
+		fitting := 0
+		for _, observed := range samples {
+			if fits(candidate, observed) {
+				fitting++
 			}
 		}
-		if !isNamed && count > most && hasInName(f.name, words) {
-			best, most = f.name, count
-		} else if f.name == named || !isNamed && best == "" && hasInName(f.name, usualName) {
-			best = f.name
+		if !isNamed && fitting > bestCount && hasInName(candidate.name, words) {
+			best, bestCount = candidate.name, fitting
+		} else if candidate.name == named ||
+			!isNamed && best == "" && hasInName(candidate.name, usualName) {
+			best = candidate.name
 		}
 	}
 	if best == "" && isNamed {

@@ -60,24 +60,24 @@ func conclude(t *trial, file string, named map[string]string) {
 	if len(t.samples) == 0 {
 		exit(prefix + "In a trial without faults, no leader was elected. Finish part A first.")
 	}
-	found, questions := t.recognize(named)
+	recognized, questions := t.recognize(named)
 	if len(questions) > 0 {
 		exit(prefix + strings.Join(questions, prefix))
 	}
 	var pairs []string
 	for _, variable := range variables {
-		if name := found.Fields[variable]; name != "" {
+		if name := recognized.Fields[variable]; name != "" {
 			pairs = append(pairs, variable+"="+name)
 		}
 	}
 	fmt.Fprintln(os.Stderr, prefix+"recognized", strings.Join(pairs, " "))
-	if next := 'A' + len(found.Parts); len(found.Parts) < len(t.wantedParts) {
+	if next := 'A' + len(recognized.Parts); len(recognized.Parts) < len(t.wantedParts) {
 		exit(fmt.Sprintf("%sPart %c doesn't work in a trial without faults.", prefix, next))
-	} else if found.Parts != "ABCD" && t.wantedParts == "" {
+	} else if recognized.Parts != "ABCD" && t.wantedParts == "" {
 		fmt.Fprintf(os.Stderr, "lab: part %c doesn't work yet in a trial without faults, so "+
 			"the tests end with part %c\n", next, next-1)
 	}
-	result, err := json.Marshal(found)
+	result, err := json.Marshal(recognized)
 	if err == nil {
 		err = os.WriteFile(file, result, 0o600)
 	}
@@ -95,13 +95,15 @@ type reader struct {
 
 func (r *reader) findFields(raft reflect.Type) {
 	r.fields = map[string]field{}
-	all := fieldsIn(raft)
+	candidates := fieldsIn(raft)
 	for variable, name := range r.Fields {
-		r.fields[variable] = fieldNamed(all, name)
+		r.fields[variable] = fieldNamed(candidates, name)
 	}
 	r.entryTerm, r.entryCommand, _ = r.fields[logEntries].partsOfEntry()
 }
 
+// status reads the state of Figure 2 from the fields that the trial has recognized. It converts the
+// solution's indexes so that they count all entries from 1, and leaves out its dummy entries.
 func (r *reader) status(raft any) (s Status) {
 	object := reflect.ValueOf(raft)
 	if r.fields == nil {

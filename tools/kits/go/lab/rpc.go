@@ -79,6 +79,7 @@ func (s *server) send(to int, call rpc) bool {
 	return err == nil
 }
 
+// Handle calls the solution's method for a request, and tells the checks what the reply promises.
 func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 	var name string
 	data := codec.LikeGob.Decode(request.Data, &name)
@@ -88,10 +89,10 @@ func (s *server) Handle(_ uint64, request ww.Message) (ww.Message, bool) {
 		return request, false
 	}
 	// Describe the request before the call, because the handler may change its arguments.
-	asked, isClear := s.describeRequest(name, fieldsOf(call.arguments))
+	described, isClear := s.describeRequest(name, fieldsOf(call.arguments))
 	call.handle()
 	s.disk.saveForSolution()
-	answer := s.describeReply(asked, fieldsOf(call.reply))
+	answer := s.describeReply(described, fieldsOf(call.reply))
 	if !isClear && answer.Answer == ww.Accepted {
 		answer.Answer = ww.NotTold
 	}

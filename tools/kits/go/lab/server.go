@@ -91,15 +91,16 @@ func (s *server) canSnapshotAt(index uint64) bool {
 	return index < s.applied.Index
 }
 
-func (s *server) apply(f *fields) {
-	if f.required("CommandValid").Bool() {
-		command, _ := f.required("Command").Interface().(string)
-		s.execute(uint64(f.required("CommandIndex").Int()), command)
-	} else if f.answer("SnapshotValid") == ww.Accepted {
-		s.install(int(f.required("SnapshotTerm").Int()), int(f.required("SnapshotIndex").Int()),
-			f.required("Snapshot").Bytes())
+func (s *server) apply(message *fields) {
+	if message.required("CommandValid").Bool() {
+		command, _ := message.required("Command").Interface().(string)
+		s.execute(uint64(message.required("CommandIndex").Int()), command)
+	} else if message.answer("SnapshotValid") == ww.Accepted {
+		term := int(message.required("SnapshotTerm").Int())
+		index := int(message.required("SnapshotIndex").Int())
+		s.install(term, index, message.required("Snapshot").Bytes())
 	}
-	s.warnOf(f)
+	s.warnOf(message)
 }
 
 // execute applies the command of an ApplyMsg, after checking its index. "" stands for a no-op.
@@ -122,6 +123,8 @@ func (s *server) execute(commandIndex uint64, command string) {
 	s.Apply(0, []byte(command))
 }
 
+// install handles an ApplyMsg with a snapshot: it restores that state, unless the solution declines
+// the snapshot, or the service already has exactly that state.
 func (s *server) install(term, index int, snapshot []byte) {
 	// Until 2022, the course had the service call CondInstallSnapshot first.
 	before := s.disk.saved.snapshotIndex
@@ -154,12 +157,12 @@ func decodeSnapshot(snapshot []byte) (decoded labSnapshot) {
 func (s *server) Status() ww.Status {
 	s.disk.saveForSolution()
 	status := s.status()
-	told := ww.Status{Role: ww.Follower, Term: uint64(status.Term),
+	reported := ww.Status{Role: ww.Follower, Term: uint64(status.Term),
 		CommitIndex: uint64(atLeast0(status.CommitIndex))}
 	if status.IsLeader {
-		told.Role = ww.Leader
+		reported.Role = ww.Leader
 	} else if status.IsCandidate {
-		told.Role = ww.Candidate
+		reported.Role = ww.Candidate
 	}
-	return told
+	return reported
 }

@@ -52,6 +52,7 @@ type sample struct {
 	hasSnapshot  bool
 }
 
+// startTrial makes the three servers, and connects them directly, without Whitewater.
 func startTrial[E, P, M, Made any](t *trial, Make func([]*E, int, *P, chan M) Made) {
 	for me := range t.servers {
 		s, persister, applyCh := &t.servers[me], new(P), make(chan M)
@@ -78,6 +79,8 @@ func (t *trial) tries(part string) bool {
 	return t.wantedParts == "" || strings.Contains(t.wantedParts, part)
 }
 
+// deliver performs a call between two servers of the trial, and returns false if no reply came. It
+// also measures the solution's election timeout, as the time from a heartbeat to a RequestVote.
 func (t *trial) deliver(from, to *trialServer, call rpc) bool {
 	// The course allows ten heartbeats in a second, so a shorter wait is no timeout, but a bug.
 	if waited := time.Since(from.lastHeartbeat); kindOf(call.method) == ww.RequestVote &&
@@ -86,7 +89,8 @@ func (t *trial) deliver(from, to *trialServer, call rpc) bool {
 		from.lastHeartbeat = time.Time{}
 	}
 	data := codec.LikeGob.Encode(call.arguments)
-	if time.Sleep(time.Millisecond); from.isCutOff || to.isCutOff || to.raft == nil {
+	time.Sleep(time.Millisecond)
+	if from.isCutOff || to.isCutOff || to.raft == nil {
 		time.Sleep(100 * time.Millisecond)
 		return false
 	} else if kindOf(call.method) != ww.RequestVote {
@@ -150,9 +154,11 @@ func (t *trial) leader() int {
 // agree proposes a command, and counts it if all servers apply it.
 func (t *trial) agree(leader int, command string) {
 	t.servers[leader].raft.Start(command)
-	if s := &t.servers; await(func() bool {
-		return s[0].command == command && s[1].command == command && s[2].command == command
-	}) {
+	isAppliedByAll := func() bool {
+		return t.servers[0].command == command && t.servers[1].command == command &&
+			t.servers[2].command == command
+	}
+	if await(isAppliedByAll) {
 		t.commands++
 	}
 }

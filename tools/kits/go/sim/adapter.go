@@ -10,6 +10,25 @@
 // [Stopper]. To test the library's own storage code, see [Folder], [Node.Recover], and
 // [Node.Persist]. To test your own state machine, see [MainWithState].
 //
+// The library must reach the disk, the network, and the state machine only through its Node. It
+// may use Go's timers, channels, locks, and random numbers as usual. Its servers share package
+// variables, so those must hold no state of a server. In outline:
+//
+//	func main() { sim.Main(sim.Adapter{Library: mine.New, Raft: ww.Raft{Name: "mine"}}, start) }
+//
+//	func start(node *sim.Node) *server {
+//		s := &server{node: node} // its methods call node.Save, node.Call, and node.Apply
+//		s.raft = mine.New(node.ID, node.Term, node.VotedFor, s)
+//		s.term = sim.Field[uint64](s.raft, "currentTerm") // Status must take no lock
+//		return s
+//	}
+//
+//	func (s *server) Handle(from uint64, request ww.Message) (ww.Message, bool) { ... }
+//	func (s *server) Propose(command []byte) (isRefused bool) { return !s.raft.Propose(command) }
+//	func (s *server) Status() ww.Status { return ww.Status{Role: s.role(), Term: *s.term} }
+//
+// guests/goroutines is a complete adapter.
+//
 // The build works in module and in GOPATH mode, and keeps the GODEBUG defaults of your module. For
 // example, with "go 1.22" in go.mod, or in GOPATH mode, a tick that nobody has read survives
 // Timer.Reset, as it does with `go build`. Go 1.27 no longer has these old timers. The exception is
@@ -115,6 +134,9 @@ type anyServer interface {
 	Status() ww.Status
 }
 
+// serve checks the adapter, and then answers Whitewater until the program ends. Each start of a
+// server gets a Node. A mistake in the adapter ends the program at once, so that it can't pass for
+// a failure of the library.
 func serve[S anyServer](adapter Adapter, start func(*Node) S) {
 	alone := library{paths: adapter.Packages, isWhole: adapter.Supports&ww.HiddenLog != 0}
 	withStores := library{isWhole: alone.isWhole}

@@ -55,7 +55,7 @@ func (n *Node) Begin(to uint64, request ww.Message) *Pending {
 	n.lastCall++
 	p := &Pending{node: n, call: n.lastCall, ended: make(chan struct{})}
 	n.waiting[p.call] = p
-	n.transmit(to, header{false, n.Incarnation, p.call}, request)
+	n.transmit(to, header{incarnation: n.Incarnation, call: p.call}, request)
 	return p
 }
 
@@ -125,6 +125,8 @@ func (c *calls) nextWakeUp(timer int64) int64 {
 // links.
 func (n *Node) Send(to uint64, message ww.Message) { n.transmit(to, header{}, message) }
 
+// transmit sends a message behind its kind and its header. A message to this server itself arrives
+// at once, and meets no fault.
 func (n *Node) transmit(to uint64, h header, message ww.Message) {
 	data := append(n.outgoing[:0], byte(message.Kind), 0)
 	if h.isReply {
@@ -158,6 +160,7 @@ func (n *Node) receive(from uint64, data []byte) {
 		}
 		return
 	}
+	// The network may deliver a request twice, but a call is handled at most once.
 	key, bit := [3]uint64{from, h.incarnation, h.call / 64}, uint64(1)<<(h.call%64)
 	if h.call == 0 || n.handled[key]&bit == 0 {
 		n.handled[key] |= bit

@@ -21,6 +21,8 @@ type driver struct {
 	status ww.Status // as read after the latest goroutine ran
 }
 
+// boot runs the adapter's start in a goroutine of the new server, as its first step. start may
+// block beyond this step, so requests wait for it in awaitStart.
 func boot(n *Node, start func() anyServer) *driver {
 	d := &driver{Node: n}
 	d.status = ww.Status{Role: ww.Follower, Term: n.Term, CommitIndex: n.Snapshot.Index}
@@ -41,6 +43,9 @@ func boot(n *Node, start func() anyServer) *driver {
 	return d
 }
 
+// Step handles one event, and returns when all goroutines of the server are blocked. An event that
+// calls the adapter gets its own goroutine, because that call may block. whitewater_world.go in the
+// builder explains steps and turns, with an example.
 func (d *driver) Step(event ww.Event) {
 	if d.hasEnded {
 		return
@@ -74,6 +79,8 @@ func (d *driver) Crash() {
 	}
 }
 
+// request passes an event to the adapter's method for it. It may block. Whitewater only sends the
+// events of declared features, so the server has that method.
 func (d *driver) request(event ww.Event) {
 	d.awaitStart()
 	switch event.Kind {
@@ -107,6 +114,7 @@ func (d *driver) request(event ww.Event) {
 	}
 }
 
+// enter sets the server's clock to the time of an event, and activates its scheduler.
 func (d *driver) enter(now time.Duration) {
 	previous := d.now
 	d.now, d.places = d.clock.epoch+int64(d.clock.toWorld(now)), 0
@@ -125,13 +133,15 @@ func (d *driver) enter(now time.Duration) {
 // its scheduler. It reports each change of status in between, because one event can hold many steps
 // of the algorithm, and the checks need their order.
 func (d *driver) runAndLeave() {
-	for hasWork := !d.hasEnded && d.world.HasWork(); hasWork; {
+	hasWork := !d.hasEnded && d.world.HasWork()
+	for hasWork {
 		d.world.RunOne()
 		if d.library.isWhole {
 			d.world.Spend(timeOfStep)
 		}
 		hasChanged := d.server != nil && d.observe()
-		if hasWork = !d.hasEnded && d.world.HasWork(); hasWork && hasChanged {
+		hasWork = !d.hasEnded && d.world.HasWork()
+		if hasWork && hasChanged { // the step's last status goes with its end
 			d.harness.Report(d.status)
 		}
 	}
@@ -149,15 +159,16 @@ func (d *driver) runAndLeave() {
 // observe reads the status, and returns true if the role, the term, the commit index, or the
 // configuration has changed.
 func (d *driver) observe() bool {
-	now := &d.status
-	role, term, commitIndex, membersIndex := now.Role, now.Term, now.CommitIndex, now.MembersIndex
+	status := &d.status
+	role, term := status.Role, status.Term
+	commitIndex, membersIndex := status.CommitIndex, status.MembersIndex
 	d.isInStatus = true
-	*now = d.server.Status()
+	*status = d.server.Status()
 	d.isInStatus = false
 	// Skip the slow conversion, because this runs after each goroutine switch.
-	if now.LeaseEnd != 0 {
-		now.LeaseEnd = d.clock.fromWorld(now.LeaseEnd)
+	if status.LeaseEnd != 0 {
+		status.LeaseEnd = d.clock.fromWorld(status.LeaseEnd)
 	}
-	return now.Role != role || now.Term != term ||
-		now.CommitIndex != commitIndex || now.MembersIndex != membersIndex
+	return status.Role != role || status.Term != term ||
+		status.CommitIndex != commitIndex || status.MembersIndex != membersIndex
 }

@@ -34,7 +34,8 @@ func (l *library) add(field string, functions ...any) error {
 			return fmt.Errorf("%s must be a function of the library, not %T", field, function)
 		}
 		name := packageOf(runtime.FuncForPC(value.Pointer()).Name())
-		if l.paths = append(l.paths, name); l.isWhole {
+		l.paths = append(l.paths, name)
+		if l.isWhole {
 			l.paths = append(l.paths, moduleOf(importPathOf(name)))
 		}
 	}
@@ -52,6 +53,7 @@ func packageOf(function string) string {
 // "example.com/nats.go".
 func importPathOf(name string) string { return strings.ReplaceAll(name, "%2e", ".") }
 
+// has returns true if the code at pc belongs to the library.
 func (l *library) has(pc uintptr) bool {
 	slot := &l.recent[pc%uintptr(len(l.recent))]
 	if slot.pc != pc {
@@ -96,6 +98,11 @@ type interrupter struct {
 // therefore sleeps for busyStall.
 const busyPlaces, busyStall = 2000, 2 * time.Millisecond
 
+const (
+	million     = 1e6 // the scenario's chances are in parts per million
+	stallScales = 8   // a stall's random length is halved fewer times than this
+)
+
 // interrupt may make the calling goroutine yield or stall, before it uses a lock or channel at pc.
 func (n *Node) interrupt(pc uintptr) {
 	if !n.library.has(pc) {
@@ -105,15 +112,23 @@ func (n *Node) interrupt(pc uintptr) {
 	if n.HasFiles() && n.disk.IsFaultless {
 		return
 	}
-	if n.places++; n.places%busyPlaces == 0 {
+	n.places++
+	if n.places%busyPlaces == 0 {
 		n.stall(busyStall, pc)
-	} else if n.library.isWhole {
-		n.interruptWhole()
-	} else if n.YieldPPM+n.StallPPM == 0 || n.server == nil {
 		return
-	} else if chance := n.draw(1e6); chance < n.StallPPM {
+	}
+	if n.library.isWhole {
+		n.interruptWhole()
+		return
+	}
+	if n.YieldPPM+n.StallPPM == 0 || n.server == nil {
+		return
+	}
+	if chance := n.draw(million); chance < n.StallPPM {
 		// Short stalls are the most frequent, but long ones let a message arrive in between.
-		n.stall(time.Duration(n.draw(uint64(n.LongestStall))>>n.draw(8))+1, pc)
+		length := n.draw(uint64(n.LongestStall))
+		halvings := n.draw(stallScales)
+		n.stall(time.Duration(length>>halvings)+1, pc)
 	} else if chance < n.StallPPM+n.YieldPPM {
 		n.world.Yield()
 	}

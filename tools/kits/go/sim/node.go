@@ -40,6 +40,8 @@ type Node struct {
 	unsynced       []chan struct{} // one for each save that isn't durable yet; closed when it is
 }
 
+// newNode returns the machine for one start. It converts the durations in the settings to the
+// server's own clock, which runs at another rate if the library's election timeout is fixed.
 func newNode(harness *ww.Harness, from *ww.Start, code *library, fixedTimeout time.Duration) *Node {
 	n := &Node{Start: from, harness: harness, clock: newClock(from, fixedTimeout),
 		interrupter: interrupter{library: code, random: from.Seed},
@@ -101,6 +103,7 @@ func (n *Node) write(save ww.Save, id uint64) {
 	n.harness.Save(save)
 }
 
+// saved wakes the goroutines that wait for the save with this ID, or for an earlier one.
 func (n *Node) saved(id uint64) {
 	for n.lastSave-uint64(len(n.unsynced)) < id {
 		close(n.unsynced[0])
@@ -142,7 +145,8 @@ func (n *Node) Formed() { n.harness.Formed() }
 // Leave says that the server has left the cluster, and that its process ends.
 func (n *Node) Leave() {
 	n.flushStreams()
-	if n.harness.Leave(); n.library.isWhole {
+	n.harness.Leave()
+	if n.library.isWhole {
 		n.endProcess() // otherwise, the server's os.Exit would count as a Halt
 	}
 }

@@ -16,9 +16,9 @@ func Rehearse(limit time.Duration, f func()) (hasReturned bool) {
 	if newWorld == nil {
 		return false
 	}
-	places := 0
+	operations := 0
 	w := newWorld(1, func(uintptr) {
-		if places++; places%busyPlaces == 0 {
+		if operations++; operations%busyPlaces == 0 {
 			time.Sleep(busyStall)
 		}
 	})
@@ -33,7 +33,7 @@ func Rehearse(limit time.Duration, f func()) (hasReturned bool) {
 		if now == year2000 {
 			go func() { f(); hasReturned = true }()
 		}
-		for places = 0; w.HasWork(); {
+		for operations = 0; w.HasWork(); {
 			w.RunOne()
 		}
 		now = w.Leave()

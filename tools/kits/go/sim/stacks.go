@@ -60,7 +60,8 @@ func (d *driver) Stacks() string {
 			groups[key] = &goroutineGroup{strings.TrimSuffix(state, " (durable)"), places, 0, since}
 			sorted = append(sorted, groups[key])
 		}
-		if groups[key].count++; since < groups[key].since {
+		groups[key].count++
+		if since < groups[key].since {
 			groups[key].since = since
 		}
 	})

@@ -38,14 +38,14 @@ func (n *Node) Recover(read func() (ww.Save, error)) {
 		n.abortRun("the adapter calls Recover twice; call it once, in start")
 	}
 	n.disk.IsFaultless = true
-	all, err := read()
+	contents, err := read()
 	n.disk.IsFaultless = false
 	if err != nil {
 		n.Halt(err)
 	}
-	n.hasRecovered, n.snapshotIndex = true, all.Snapshot.Index
-	n.term, n.votedFor = all.Term, all.VotedFor
-	n.harness.Recovered(all)
+	n.hasRecovered, n.snapshotIndex = true, contents.Snapshot.Index
+	n.term, n.votedFor = contents.Term, contents.VotedFor
+	n.harness.Recovered(contents)
 }
 
 // Persist takes the place of Save for a server with files. It calls write, in which the store makes

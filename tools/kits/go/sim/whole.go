@@ -48,7 +48,8 @@ type siteStalls struct {
 // interruptWhole may stall or yield before a lock or a channel in the server's code.
 func (n *Node) interruptWhole() {
 	n.world.Spend(timeOfStep)
-	if n.mayStall(); n.YieldPPM > 0 && n.draw(1e6) < n.YieldPPM {
+	n.mayStall()
+	if n.YieldPPM > 0 && n.draw(million) < n.YieldPPM {
 		n.world.Yield()
 	}
 }
@@ -60,17 +61,23 @@ func (n *Node) beforeFileCall() {
 	n.mayStall()
 }
 
+// mayStall stalls the goroutine at random, and more likely at a place that is seldom reached.
 func (n *Node) mayStall() {
 	if n.StallPPM == 0 {
 		return
 	}
-	if here, ok := n.currentSite(); ok && n.draw(1e6*1e3) < n.StallPPM*n.stallWeightOf(here) {
+	here, ok := n.currentSite()
+	if ok && n.draw(million*fullWeight) < n.StallPPM*n.stallWeightOf(here) {
 		// Half of the stalls keep their full random length, so that they can outlast a periodic
 		// flush.
-		duration := n.draw(uint64(n.LongestStall)) >> (n.draw(2) * n.draw(8))
-		n.stall(time.Duration(duration)+1, here[0])
+		length := n.draw(uint64(n.LongestStall))
+		halvings := n.draw(2) * n.draw(stallScales)
+		n.stall(time.Duration(length>>halvings)+1, here[0])
 	}
 }
+
+// fullWeight is the weight of a callSite that gets the scenario's full chance of a stall.
+const fullWeight = 1000
 
 // stallWeightOf records a visit, and returns its chance of a stall, in thousandths of the full
 // chance. That grows with the time since the last visit, and is full after two election timeouts.
@@ -82,10 +89,11 @@ func (n *Node) stallWeightOf(here callSite) uint64 {
 		n.sites.lastVisit[here] = last
 	}
 	passed := n.now - *last
-	if *last = n.now; passed >= period {
-		return 1e3
+	*last = n.now
+	if passed >= period {
+		return fullWeight
 	}
-	return uint64(passed * 1e3 / period)
+	return uint64(passed * fullWeight / period)
 }
 
 // currentSite returns the callSite of the innermost frame in the server's own code, if there is

@@ -38,6 +38,9 @@ var process struct {
 	serve     func() // nil until Main is called
 }
 
+// initializePackages runs the init functions of all packages under a simulated scheduler, which the
+// server later takes over. The seed of the start decides the process ID, the clock, and the random
+// numbers that they see.
 func initializePackages(initialize func(), environment []string) {
 	var seed uint64
 	for _, variable := range environment {
@@ -59,7 +62,8 @@ func initializePackages(initialize func(), environment []string) {
 }
 
 func runMain(main func()) {
-	if process.isInMain = true; process.serve == nil {
+	process.isInMain = true
+	if process.serve == nil {
 		runInWorld(main)
 	}
 	if process.serve != nil {
@@ -71,7 +75,8 @@ func runMain(main func()) {
 // takeOver makes the main goroutine, which the simulation doesn't schedule, call serve. It blocks
 // forever if it is called from main, and returns if it is called from an init function.
 func takeOver(serve func()) {
-	if process.serve = serve; process.isInMain {
+	process.serve = serve
+	if process.isInMain {
 		process.isWaiting = false
 		select {}
 	}

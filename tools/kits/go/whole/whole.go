@@ -1,6 +1,26 @@
 // Package whole runs a whole Go server under Whitewater, unchanged, with its own transport,
 // storage, and state machine. tools/docs/storage.md is the guide.
 //
+// An adapter calls [Main] with a function that starts the program on a [Machine], and returns a
+// [Server]. That performs the clients' requests through the program's own API, and reports its role
+// without taking a lock. Whitewater can't see the log, so it judges the server by its answers, its
+// status, and its observations. One more file in the program's package main is enough:
+//
+//	func init() {
+//		raft := ww.Raft{Name: "mine", Requests: ww.Get | ww.Put}
+//		whole.Main(sim.Adapter{Library: main, Raft: raft}, start)
+//	}
+//
+//	func start(m *whole.Machine) *adapter {
+//		m.Run(main, fmt.Sprint("-id=", m.ID), "-listen="+whole.Host(m.ID)+":7000")
+//		return &adapter{client: dialUntilReady(whole.Host(m.ID) + ":7000")}
+//	}
+//
+//	func (a *adapter) Execute(request ww.Request) (ww.Result, error) { ... }
+//	func (a *adapter) Status() ww.Status { return ww.Status{Role: a.role()} }
+//
+// Build it with `whitewater-go build`. guests/server is a complete adapter.
+//
 // Each start of a server is a process of its own. Package net gives it simulated TCP, its files are
 // in sim.Folder, which is also its working directory, and what it prints goes to the trace.
 // Only Go's built-in println doesn't. To save time, a server may silence its log unless
@@ -47,7 +67,8 @@ type Machine struct{ *sim.Node }
 func (m *Machine) Run(main func(), arguments ...string) {
 	os.Args = append([]string{"server"}, arguments...)
 	go func() {
-		if main(); current.isStopping {
+		main()
+		if current.isStopping {
 			m.Leave()
 		}
 		m.Halt(errors.New("main has returned"))

@@ -1,4 +1,5 @@
-// Package wwtest runs Whitewater from `go test`. In the folder of an adapter:
+// Package wwtest runs Whitewater from `go test`. [Run] builds an adapter, searches, and fails the
+// test with a report for each kind of failure that it finds. In the folder of an adapter:
 //
 //	func TestSwarm(t *testing.T) { wwtest.Run(t, wwtest.Search{Seeds: "1..500"}) }
 //
@@ -54,8 +55,11 @@ func Run(t testing.TB, search Search) {
 	if search.Seeds != "" {
 		words = append(words, "--seeds="+search.Seeds)
 	}
-	words = append(append(append(words, search.Flags...), "--"), search.Scenarios...)
-	printed, err := exec.Command(either(os.Getenv("WHITEWATER"), "whitewater"), words...).CombinedOutput()
+	words = append(words, search.Flags...)
+	words = append(words, "--")
+	words = append(words, search.Scenarios...)
+	program := either(os.Getenv("WHITEWATER"), "whitewater")
+	printed, err := exec.Command(program, words...).CombinedOutput()
 	if _, missing := os.Stat(filepath.Join(results, "failures")); err == nil || missing != nil {
 		os.RemoveAll(folder)
 	}
@@ -74,6 +78,7 @@ func either(chosen, otherwise string) string {
 	return otherwise
 }
 
+// build compiles the adapter of a search into the file `adapter`.
 func build(search Search, adapter string) error {
 	target := either(search.Adapter, ".")
 	b, err := builder.Prepare([]string{target}, "")

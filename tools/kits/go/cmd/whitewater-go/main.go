@@ -110,6 +110,7 @@ func buildLibrary(arguments []string) error {
 	return library.Build(request)
 }
 
+// runGo runs `go VERB ARGUMENTS` with the overlay that an adapter needs, and passes its output on.
 func runGo(adapter []string, tags, verb string, arguments ...string) error {
 	// `whitewater test --base` sets this for a build in its own copy of the project.
 	coverageFolder := os.Getenv("WHITEWATER_COVERAGE")

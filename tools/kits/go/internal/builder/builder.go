@@ -89,6 +89,8 @@ func (b *Build) Cover(packages []string) []string {
 	return []string{"-covermode=atomic", "-coverpkg=" + strings.Join(append(packages, "."), ",")}
 }
 
+// fill adds to the overlay what the adapter's imports call for: the simulated runtime, the
+// simulated network, and the stand-ins for the lab. An adapter that runs step by step gets none.
 func (b *Build) fill(adapter []string) (err error) {
 	if err := b.provideModule(); err != nil {
 		return err

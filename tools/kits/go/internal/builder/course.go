@@ -31,7 +31,7 @@ const (
 // replaceCourse overlays the course's persister.go and package labrpc. It does nothing for a
 // solution that imports neither, and uses package lab directly.
 func (b *Build) replaceCourse() error {
-	var rpcs, disks int
+	var rpcPackages, persisters int
 	for _, pkg := range b.Packages {
 		if pkg.Standard || pkg.ImportPath == "whitewater/lab" {
 			continue
@@ -44,19 +44,19 @@ func (b *Build) replaceCourse() error {
 				text, _ := b.files.read(file) // `go list` has just read it
 				b.files[file] = strings.ReplaceAll(text, "Persister", "PersisterOfCourse")
 				b.files[file+"_stand_in.go"] = "package " + pkg.Name + diskFile
-				disks++
+				persisters++
 			}
 		}
 		if pkg.Name != "labrpc" {
 			continue
 		}
-		rpcs++
+		rpcPackages++
 		b.files[filepath.Join(pkg.Dir, "whitewater.go")] = "package labrpc" + rpcFile
 		if err := b.replaceCalls(pkg.Dir); err != nil {
 			return err
 		}
 	}
-	if rpcs > 0 && disks == 0 {
+	if rpcPackages > 0 && persisters == 0 {
 		return errors.New("the solution imports labrpc, but none of its packages has persister.go")
 	}
 	return nil

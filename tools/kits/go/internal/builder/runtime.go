@@ -20,6 +20,8 @@ const oldestGo, newestGo = 25, 27
 //go:embed _selftest/main.go
 var selfTest []byte
 
+// changeRuntime adds the simulation to Go's runtime, for this build only. With a Go that is newer
+// than all we know, the hooks may apply and still not work, so it then runs a self-test.
 func (b *Build) changeRuntime() error {
 	if err := b.toolchain.require(oldestGo, "a Raft with goroutines"); err != nil {
 		return err

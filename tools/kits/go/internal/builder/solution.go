@@ -61,6 +61,8 @@ func BuildLab(out, folder string, named []string) error {
 	return compileLab(out, scratch, string(result))
 }
 
+// compileLab writes a main package for the solution in the working directory, and builds it. An
+// empty result gives the program for the trial; otherwise, the program has that trial's result.
 func compileLab(out, scratch, result string) error {
 	path, err := Output(exec.Command("go", "list", "-e", "."))
 	if err != nil {

@@ -87,8 +87,8 @@ var minorVersion = regexp.MustCompile(`go1\.(\d+)`)
 
 // minorOf returns 28 for "go1.28.1", "go1.28rc1", and "devel go1.28-0a1b2c", and 0 for no version.
 func minorOf(version string) (minor int) {
-	if found := minorVersion.FindStringSubmatch(version); found != nil {
-		minor, _ = strconv.Atoi(found[1])
+	if match := minorVersion.FindStringSubmatch(version); match != nil {
+		minor, _ = strconv.Atoi(match[1])
 	}
 	return minor
 }

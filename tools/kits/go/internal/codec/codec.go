@@ -96,6 +96,7 @@ func (c *Codec) coderOf(t reflect.Type) *coder {
 	return self
 }
 
+// choose returns the encoder and the decoder for a type, according to its kind.
 func (c *Codec) choose(self *coder) (encoder, decoder) {
 	switch self.typ.Kind() {
 	case reflect.String:

@@ -41,6 +41,8 @@ type slice struct {
 	length, capacity int
 }
 
+// forSlice encodes a slice as its length plus 1, followed by its elements. 0 stands for nil. For
+// LikeGob, an empty slice arrives as nil, too, as it does with gob.
 func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 	element := c.coderOf(self.typ.Elem())
 	holdsBytes := element.typ.Kind() == reflect.Uint8
@@ -74,18 +76,20 @@ func (c *Codec) forSlice(self *coder) (encoder, decoder) {
 	return encode, decode
 }
 
+// forMap encodes a map as its size plus 1, or 0 for nil, followed by its pairs. It sorts the
+// encoded pairs, so that the bytes don't depend on the order of iteration.
 func (c *Codec) forMap(self *coder) (encoder, decoder) {
 	keys, elements := c.coderOf(self.typ.Key()), c.coderOf(self.typ.Elem())
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
-		m := self.at(value)
-		if m.IsNil() {
+		table := self.at(value)
+		if table.IsNil() {
 			return append(out, 0)
 		}
-		path = path.enter(self, m.UnsafePointer(), m.Len())
+		path = path.enter(self, table.UnsafePointer(), table.Len())
 		key, element := reflect.New(keys.typ).Elem(), reflect.New(elements.typ).Elem()
-		pairs := make([]string, 0, m.Len())
+		pairs := make([]string, 0, table.Len())
 		var pair []byte
-		for iterator := m.MapRange(); iterator.Next(); {
+		for iterator := table.MapRange(); iterator.Next(); {
 			key.SetIterKey(iterator)
 			element.SetIterValue(iterator)
 			pair = keys.encode(pair[:0], addressOf(key), path)
@@ -101,14 +105,14 @@ func (c *Codec) forMap(self *coder) (encoder, decoder) {
 			self.clear(value)
 			return in
 		}
-		m := reflect.MakeMap(self.typ)
+		table := reflect.MakeMap(self.typ)
 		for left := header - 1; left > 0; left-- {
 			var key, element reflect.Value
 			key, in = keys.decodeNew(in)
 			element, in = elements.decodeNew(in)
-			m.SetMapIndex(key, element)
+			table.SetMapIndex(key, element)
 		}
-		self.at(value).Set(m)
+		self.at(value).Set(table)
 		return in
 	}
 	return encode, decode

@@ -36,6 +36,8 @@ func (t cycleCheck) enter(self *coder, target unsafe.Pointer, length int) cycleC
 	return t
 }
 
+// forPointer encodes nil as 0, and any other pointer as 1 and its target. Decoding always allocates
+// a new target, so the receiver shares no memory with the sender.
 func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 	element := c.coderOf(self.typ.Elem())
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
@@ -62,6 +64,8 @@ func (c *Codec) forPointer(self *coder) (encoder, decoder) {
 // Encode(0) would then decode as a nil interface.
 const nameOfNil = "\x00"
 
+// forInterface encodes the name of the value's actual type, followed by the value. Encoding
+// registers that type, so users needn't.
 func (c *Codec) forInterface(self *coder) (encoder, decoder) {
 	encode := func(out []byte, value unsafe.Pointer, path cycleCheck) []byte {
 		content := self.at(value).Elem()

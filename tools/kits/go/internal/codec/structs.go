@@ -11,6 +11,7 @@ import (
 	"unsafe"
 )
 
+// forStruct encodes a struct field by field, unless its type needs special treatment.
 func (c *Codec) forStruct(self *coder) (encoder, decoder) {
 	switch t := self.typ; {
 	case t.ConvertibleTo(reflect.TypeOf(time.Time{})):
@@ -33,6 +34,7 @@ type field struct {
 	offset uintptr
 }
 
+// forFields encodes the fields that this codec sends, in their order and without their names.
 func (c *Codec) forFields(t reflect.Type) (encoder, decoder) {
 	var fields []field
 	for i := 0; i < t.NumField(); i++ {
@@ -99,6 +101,8 @@ func marshalsItself(t reflect.Type) bool {
 	return has[marshaler](t)
 }
 
+// forMarshaler encodes a type with its own MarshalBinary, and panics if that or UnmarshalBinary
+// fails. ww.CrashOf recognizes this function by its name, and blames the library for such a panic.
 func forMarshaler(t reflect.Type) (encoder, decoder) {
 	encode := func(out []byte, value unsafe.Pointer, _ cycleCheck) []byte {
 		data, err := reflect.NewAt(t, value).Interface().(marshaler).MarshalBinary()

@@ -38,6 +38,8 @@ func SaveAgain() {
 	}
 }
 
+// save writes this process's coverage counters into a folder. It replaces the process's earlier
+// file by a rename, so that nothing counts twice, and a kill leaves no partial file.
 func save(folder string) error {
 	if folder != lastFolder {
 		if err := coverage.WriteMetaDir(folder); err != nil {

@@ -36,7 +36,8 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 	if err != 0 {
 		return 0, err
 	}
-	if *position = offset + int64(count); *position > node.size {
+	*position = offset + int64(count)
+	if *position > node.size {
 		node.size = *position
 	}
 	change.Data = data[:count]
@@ -111,6 +112,8 @@ func (d *Disk) transfer(call uintptr, node *inode, data []byte, offset int64) (u
 	return count, 0
 }
 
+// writeVectors answers writev and its variants. It joins the vectors into one write, so that
+// Whitewater sees one change.
 func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
 	var data []byte
 	for _, vector := range c.vectors(1) {

@@ -70,7 +70,8 @@ func Open(harness *ww.Harness, from *ww.Start, server Server) (*Disk, error) {
 				return d, err
 			}
 			node := &inode{number: file.Number}
-			if byNumber[file.Number] = node; info.IsDir() {
+			byNumber[file.Number] = node
+			if info.IsDir() {
 				node.names, folders[file.Path] = map[string]*inode{}, node
 			} else {
 				node.size = info.Size()

@@ -61,6 +61,8 @@ func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 	return 0, 0
 }
 
+// answerForSystem answers the calls that would reveal the real machine, such as its name, memory,
+// or clock, with values that are the same everywhere. It returns unknownCall for all other calls.
 func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 	switch c.Number {
 	case syscall.SYS_OPENAT, sysFstatat, syscall.SYS_READLINKAT:

@@ -26,6 +26,8 @@ func (c *Call) mapsForWriting() bool {
 		c.word(3)&(syscall.MAP_SHARED|syscall.MAP_ANONYMOUS) == syscall.MAP_SHARED
 }
 
+// mapFile answers mmap by mapping the real file. It remembers the range, so that answerForMemory
+// can tell which file a later call, such as msync, is about.
 func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 	switch {
 	case file.node.isFolder():
@@ -47,7 +49,9 @@ func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 	return begin, d.check(err)
 }
 
-// answerForMemory handles a call whose first arguments are an address and a size.
+// answerForMemory handles a call whose first arguments are an address and a size, such as munmap.
+// For a shared mapping of a file, it refuses the calls that could change the file unseen, and turns
+// msync into a simulated sync. The kernel performs all others.
 func (d *Disk) answerForMemory(c *Call) (uintptr, errno) {
 	begin, end := c.word(0), endOfPages(c.word(0), c.word(1))
 	var old mapping
@@ -76,9 +80,9 @@ func (d *Disk) answerForMemory(c *Call) (uintptr, errno) {
 	return result, err
 }
 
-func (d *Disk) remember(made mapping) {
-	d.forget(made.begin, made.end) // MAP_FIXED replaces what was there
-	d.mappings = append(d.mappings, made)
+func (d *Disk) remember(region mapping) {
+	d.forget(region.begin, region.end) // MAP_FIXED replaces what was there
+	d.mappings = append(d.mappings, region)
 }
 
 // forget removes an address range from the recorded mappings, and splits those that it cuts.

@@ -15,6 +15,8 @@ func (d *Disk) open(c Call, target resolvedPath) (uintptr, errno) {
 	return d.openAt(target, c.integer(2))
 }
 
+// openAt opens or creates the file or folder at a path, and returns a simulated descriptor. All
+// descriptors of a file share one real descriptor, which the first of them opens.
 func (d *Disk) openAt(target resolvedPath, flags int) (uintptr, errno) {
 	const exclusive = syscall.O_CREAT | syscall.O_EXCL
 	node, err := target.node, errno(0)
@@ -56,6 +58,8 @@ func (d *Disk) makeFolder(_ Call, target resolvedPath) (uintptr, errno) {
 	return 0, err
 }
 
+// create makes an empty file or folder, in the real folder and in the tree, and reports that.
+// REQUIRES: nothing has that name yet.
 func (d *Disk) create(target resolvedPath, kind ww.FileChangeKind) (node *inode, err errno) {
 	change := ww.FileChange{Kind: kind, File: d.nextFile, Folder: target.folder.number,
 		Name: target.name}
@@ -85,6 +89,8 @@ func createFile(path string) error {
 	return syscall.Close(descriptor)
 }
 
+// unlink removes the name of a file, or with AT_REMOVEDIR, an empty folder. The kernel's call on
+// the real folder finds most errors, such as a folder that isn't empty.
 func (d *Disk) unlink(c Call, target resolvedPath) (_ uintptr, err errno) {
 	switch {
 	case target.node == nil:
@@ -123,6 +129,7 @@ func (d *Disk) target(c *Call, from resolvedPath, call string) (resolvedPath, er
 	return to, err
 }
 
+// rename moves a name within the disk, and reports that as one change.
 func (d *Disk) rename(c Call, from resolvedPath) (uintptr, errno) {
 	const noReplace = 1 // RENAME_NOREPLACE
 	flags := 0
@@ -149,6 +156,7 @@ func (d *Disk) rename(c Call, from resolvedPath) (uintptr, errno) {
 	return 0, err
 }
 
+// link gives a file a further name within the disk, and reports that.
 func (d *Disk) link(c Call, from resolvedPath) (uintptr, errno) {
 	if from.node == nil {
 		return 0, syscall.ENOENT

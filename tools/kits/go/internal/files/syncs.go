@@ -15,6 +15,8 @@ type pendingSync struct {
 	result chan errno
 }
 
+// sync reports a sync, and blocks this goroutine until Whitewater sends the result. A server that
+// is still starting can't wait in the background, so its sync has no ID and returns at once.
 func (d *Disk) sync(node *inode, kind ww.FileChangeKind) errno {
 	change := ww.FileChange{Kind: kind, File: node.number}
 	if !d.server.HasStarted() {

@@ -92,6 +92,8 @@ func (o functionList) count(profile string) error {
 	return nil
 }
 
+// table returns one line for each function that has statements: its file, line, name, statements,
+// and executed statements, separated by tabs. On request, its missed lines follow.
 func (o functionList) table() string {
 	var table strings.Builder
 	for _, f := range o.Functions {

@@ -138,6 +138,9 @@ func (j *job) isShipped() bool {
 	return os.SameFile(guests, parent)
 }
 
+// explainAdapterErrors returns the error for an adapter that compiles in no variant. With the
+// library's usual version, the adapter is broken. With another one, it has to be ported, and the
+// error says where.
 func (j *job) explainAdapterErrors(complaints adapterErrors, variant string) error {
 	quoted := complaints.withPathsIn(j.folder)
 	if j.Source == "" && (j.Version == "" || j.Version == j.manifest.Version) {

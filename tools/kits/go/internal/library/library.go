@@ -73,6 +73,8 @@ func Build(request Request) error {
 	return j.compileSomeVariant()
 }
 
+// newJob reads library.json from the working directory. It makes all paths absolute, because the
+// build then moves into its workspace.
 func newJob(request Request) (*job, error) {
 	j := &job{Request: request, folder: "."}
 	for _, path := range []*string{&j.folder, &j.Out, &j.Source} {
@@ -114,19 +116,21 @@ func (j *job) compileSomeVariant() error {
 			fmt.Fprintf(os.Stderr, "warning: the adapter compiles only as its variant %s:\n%s\n",
 				tag, builder.Indent(first.Error()))
 		}
-		errors, isInAdapter := err.(adapterErrors)
+		complaints, isInAdapter := err.(adapterErrors)
 		if !isInAdapter {
 			return err
 		}
 		if tag == "" {
-			first, closest = errors, errors
-		} else if errors.count() < closest.count() {
-			closest, closestTag = errors, tag
+			first, closest = complaints, complaints
+		} else if complaints.count() < closest.count() {
+			closest, closestTag = complaints, tag
 		}
 	}
 	return j.explainAdapterErrors(closest, closestTag)
 }
 
+// compile builds the adapter with these build tags. If only the adapter's own files are at fault,
+// the error is an adapterErrors, so that the caller can try another variant.
 func (j *job) compile(tags string) error {
 	if j.HasCoverage {
 		tags += ",whitewater_coverage"

@@ -60,8 +60,8 @@ func saveFunctions(out, module string, packages []builder.Package) error {
 			}
 		}
 	}
-	all := list.Functions
-	sort.SliceStable(all, func(a, b int) bool { return all[a].File < all[b].File })
+	functions := list.Functions
+	sort.SliceStable(functions, func(a, b int) bool { return functions[a].File < functions[b].File })
 	text, err := json.Marshal(list)
 	if err != nil {
 		return err

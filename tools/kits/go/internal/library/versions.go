@@ -21,6 +21,8 @@ var lacksV = regexp.MustCompile(`^\d+\.\d`)
 
 var minorVersion = regexp.MustCompile(`^v\d+\.\d+`)
 
+// useVersion downloads the requested version of the library, and changes the workspace's go.mod so
+// that exactly that version is built.
 func (j *job) useVersion() error {
 	if lacksV.MatchString(j.Version) {
 		j.Version = "v" + j.Version
@@ -207,6 +209,8 @@ func askGit(folder string, arguments ...string) (answer string, ok bool) {
 	return strings.TrimSpace(string(printed)), err == nil
 }
 
+// digestOf returns eight hexadecimal digits that identify the contents of go.mod and of these
+// packages. They don't depend on the folder, so each copy of a checkout has the same.
 func digestOf(goMod string, packages []builder.Package) (string, error) {
 	paths := []string{goMod}
 	for _, pkg := range packages {

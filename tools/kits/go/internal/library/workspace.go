@@ -95,6 +95,7 @@ func copyFile(from fs.FS, name, to string) error {
 	return os.WriteFile(filepath.Join(to, name), data, 0o644)
 }
 
+// writeKit writes the embedded sources of this kit into the workspace, as a module.
 func writeKit() error {
 	err := fs.WalkDir(whitewater.Source, ".", func(name string, file fs.DirEntry, err error) error {
 		if err != nil {
@@ -119,8 +120,8 @@ func (j *job) checkGo() error {
 	if err != nil {
 		return err
 	}
-	if found := goLine.FindSubmatch(text); found != nil {
-		return builder.RequireGo(string(found[1]), "the adapter for "+j.manifest.Library)
+	if match := goLine.FindSubmatch(text); match != nil {
+		return builder.RequireGo(string(match[1]), "the adapter for "+j.manifest.Library)
 	}
 	return nil
 }

@@ -96,6 +96,7 @@ func (d *descriptor) try(c *call) (int, errno) {
 	return 0, 0
 }
 
+// control answers fcntl. Of the flags, only O_NONBLOCK has an effect.
 func (d *descriptor) control(command, value int) (int, errno) {
 	switch command {
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
@@ -114,12 +115,14 @@ func (d *descriptor) control(command, value int) (int, errno) {
 	return 0, 0
 }
 
+// try performs a system call that needs a connection, without blocking.
 func (t *stream) try(c *call) (int, errno) {
 	switch c.number {
 	case syscall.SYS_READ:
 		return t.read(c.buffer(1))
 	case syscall.SYS_RECVFROM:
-		if c.fill(4, nil); c.integer(3)&syscall.MSG_PEEK != 0 {
+		c.fill(4, nil) // a stream reports no address of the sender
+		if c.integer(3)&syscall.MSG_PEEK != 0 {
 			return t.peek(c.buffer(1))
 		}
 		return t.read(c.buffer(1))

@@ -62,6 +62,8 @@ func (o *options) setting(name option) setting {
 
 func (o *options) get(name option) int32 { return o.setting(name)[0] }
 
+// set answers setsockopt. It rejects the values that Linux rejects, and updates the fields that the
+// timers read.
 func (o *options) set(name option, value setting) errno {
 	switch number := value[0]; {
 	case (name == keepIdle || name == keepInterval) && (number < 1 || number > 32767),

@@ -77,49 +77,52 @@ func (t *stream) endIfDone() {
 
 // emit adds a segment with the output between two positions to the outbox.
 func (t *stream) emit(flags, from, to uint64) {
-	g := t.header(flags)
-	if g.position = from; from < to {
-		g.data = t.output[from-t.acknowledged : least(to, t.written)-t.acknowledged]
+	seg := t.header(flags)
+	seg.position = from
+	if from < to {
+		seg.data = t.output[from-t.acknowledged : least(to, t.written)-t.acknowledged]
 		if to > t.written {
-			g.flags |= flagFIN
+			seg.flags |= flagFIN
 		}
 	}
 	if t.phase != established {
-		g.flags |= flagSYN
+		seg.flags |= flagSYN
 	} else if t.received < t.peerSent {
-		g.flags |= flagGap
+		seg.flags |= flagGap
 	}
-	t.mustSendNow, t.ackOwedSince, t.advertisedLimit = false, never, g.limit
-	t.link.outbox = append(t.link.outbox, g)
+	t.mustSendNow, t.ackOwedSince, t.advertisedLimit = false, never, seg.limit
+	t.link.outbox = append(t.link.outbox, seg)
 }
 
-func (t *stream) isTargetOf(g *segment) bool {
+func (t *stream) isTargetOf(seg *segment) bool {
 	if t.phase == dialing {
-		return g.to == t.id
+		return seg.to == t.id
 	}
-	return t.phase != ended && g.from == t.peerID && (g.to == t.id || g.to == 0)
+	return t.phase != ended && seg.from == t.peerID && (seg.to == t.id || seg.to == 0)
 }
 
-func (t *stream) receive(g *segment, now instant) {
-	if g.has(flagRST) {
+// receive handles a segment from the peer: it advances the handshake, takes the acknowledgment and
+// the data, and wakes the goroutines that wait for this stream.
+func (t *stream) receive(seg *segment, now instant) {
+	if seg.has(flagRST) {
 		t.wasReset()
 		return
 	}
 	t.heardAt = now
-	t.mustSendNow = t.mustSendNow || g.has(flagSYN|flagProbe)
+	t.mustSendNow = t.mustSendNow || seg.has(flagSYN|flagProbe)
 	if t.phase == dialing {
-		t.phase, t.peerID = established, g.from
-	} else if t.phase == accepting && !g.has(flagSYN) {
+		t.phase, t.peerID = established, seg.from
+	} else if t.phase == accepting && !seg.has(flagSYN) {
 		t.phase = established
 		t.listener.offer(t)
 	}
 	if t.phase != established {
 		return
 	}
-	t.takeAcknowledgment(g, now)
-	if len(g.data) > 0 || g.has(flagFIN) {
+	t.takeAcknowledgment(seg, now)
+	if len(seg.data) > 0 || seg.has(flagFIN) {
 		t.ackOwedSince = least(t.ackOwedSince, now)
-		t.takeInOrder(g)
+		t.takeInOrder(seg)
 	}
 	if t.isOrphan && t.input.Len() > 0 {
 		t.abort()
@@ -128,41 +131,50 @@ func (t *stream) receive(g *segment, now instant) {
 	t.wake()
 }
 
-func (t *stream) takeAcknowledgment(g *segment, now instant) {
-	t.peerLimit, t.peerSent = greatest(t.peerLimit, g.limit), greatest(t.peerSent, g.sent)
-	if g.received > t.acknowledged {
-		t.output = t.output[least(g.received, t.written)-t.acknowledged:]
-		t.acknowledged, t.next = g.received, greatest(t.next, g.received)
+// takeAcknowledgment drops the output that the peer has received, and notes the peer's window. If
+// the peer reports a gap, sending starts again there.
+func (t *stream) takeAcknowledgment(seg *segment, now instant) {
+	t.peerLimit, t.peerSent = greatest(t.peerLimit, seg.limit), greatest(t.peerSent, seg.sent)
+	if seg.received > t.acknowledged {
+		t.output = t.output[least(seg.received, t.written)-t.acknowledged:]
+		t.acknowledged, t.next = seg.received, greatest(t.next, seg.received)
 		t.triedAt, t.retries, t.rewoundAt = now, 0, 0
 	}
 	// Retransmit from the gap on. Each segment of the peer reports the gap until it is filled, so
 	// this happens at most once in half a heartbeat.
-	if g.has(flagGap) && g.received == t.acknowledged && now >= t.rewoundAt+t.stack.heartbeat/2 {
+	reportsCurrentGap := seg.has(flagGap) && seg.received == t.acknowledged
+	if reportsCurrentGap && now >= t.rewoundAt+t.stack.heartbeat/2 {
 		t.next, t.rewoundAt = t.acknowledged, now
 	}
 }
 
-func (t *stream) takeInOrder(g *segment) {
-	if g.position > t.received {
-		kept := *g
-		kept.data = append([]byte(nil), g.data...)
-		i := sort.Search(len(t.early), func(i int) bool { return t.early[i].position > g.position })
+// takeInOrder appends a segment's data to the input, followed by that of any early segments that
+// now fit. A segment that comes after a gap is kept until the gap is filled.
+func (t *stream) takeInOrder(seg *segment) {
+	if seg.position > t.received {
+		kept := *seg
+		kept.data = append([]byte(nil), seg.data...)
+		isLater := func(i int) bool { return t.early[i].position > seg.position }
+		i := sort.Search(len(t.early), isLater)
 		t.early = append(t.early, kept)
 		copy(t.early[i+1:], t.early[i:])
 		t.early[i] = kept
 		return
 	}
-	for t.takeData(g); len(t.early) > 0 && t.early[0].position <= t.received; t.early = t.early[1:] {
+	t.takeData(seg)
+	for len(t.early) > 0 && t.early[0].position <= t.received {
 		t.takeData(&t.early[0])
+		t.early = t.early[1:]
 	}
 }
 
 // takeData appends the part of a segment that hasn't arrived before to the input. REQUIRES:
-// g.position <= t.received.
-func (t *stream) takeData(g *segment) {
-	if end := g.position + uint64(len(g.data)); end >= t.received {
-		t.input.Write(g.data[t.received-g.position:])
-		if t.received = end; g.has(flagFIN) {
+// seg.position <= t.received.
+func (t *stream) takeData(seg *segment) {
+	if end := seg.position + uint64(len(seg.data)); end >= t.received {
+		t.input.Write(seg.data[t.received-seg.position:])
+		t.received = end
+		if seg.has(flagFIN) {
 			t.received, t.hasPeerClosed = end+1, true
 		}
 	}

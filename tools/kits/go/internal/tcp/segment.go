@@ -40,6 +40,8 @@ func (g *segment) resetReply() segment {
 	return segment{flags: flagRST, from: g.to, to: g.from, source: g.target, target: g.source}
 }
 
+// encode joins segments into one message. Of their addresses, it sends only the ports, because the
+// receiver knows both machines.
 func encode(segments []segment) []byte {
 	const usualHeader = 32
 	size := 0
@@ -47,12 +49,13 @@ func encode(segments []segment) []byte {
 		size += usualHeader + len(segments[i].data)
 	}
 	message := make([]byte, 0, size)
-	for _, g := range segments {
-		for _, number := range [...]uint64{g.flags, g.from, g.to, g.position, g.sent, g.received,
-			g.limit, uint64(g.source.Port()), uint64(g.target.Port()), uint64(len(g.data))} {
+	for _, seg := range segments {
+		for _, number := range [...]uint64{seg.flags, seg.from, seg.to, seg.position, seg.sent,
+			seg.received, seg.limit, uint64(seg.source.Port()),
+			uint64(seg.target.Port()), uint64(len(seg.data))} {
 			message = binary.AppendUvarint(message, number)
 		}
-		message = append(message, g.data...)
+		message = append(message, seg.data...)
 	}
 	return message
 }

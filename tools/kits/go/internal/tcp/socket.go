@@ -38,6 +38,8 @@ func (k *socket) bind(address netip.AddrPort) errno {
 	return 0
 }
 
+// hasConflictAt returns true if another socket keeps this one from using an address. As on Linux,
+// both may have it with SO_REUSEPORT, or with SO_REUSEADDR unless the other one listens.
 func (k *socket) hasConflictAt(address netip.AddrPort) bool {
 	for _, other := range k.stack.bound {
 		if other == k || !overlap(other.local, address) {
@@ -58,7 +60,8 @@ func overlap(a, b netip.AddrPort) bool {
 // freePort returns the next unused ephemeral port, or 0 if all are in use.
 func (s *Stack) freePort() uint16 {
 	for tried := lowestPort; tried <= highestPort; tried++ {
-		if s.lastPort++; s.lastPort > highestPort {
+		s.lastPort++
+		if s.lastPort > highestPort {
 			s.lastPort = lowestPort
 		}
 		isFree := true
@@ -95,25 +98,27 @@ func (s *Stack) listenerAt(address netip.AddrPort) *socket {
 }
 
 // offer gives a listener a stream whose handshake is complete. It may have closed meanwhile.
-func (k *socket) offer(t *stream) {
+func (k *socket) offer(conn *stream) {
 	if !k.isListening {
-		t.abort()
+		conn.abort()
 		return
 	}
-	k.backlog = append(k.backlog, t)
+	k.backlog = append(k.backlog, conn)
 	k.wake()
 }
 
-func (k *socket) accept() (t *stream, err errno) {
+func (k *socket) accept() (conn *stream, err errno) {
 	if !k.isListening {
 		return nil, syscall.EINVAL
 	} else if len(k.backlog) == 0 {
 		return nil, syscall.EAGAIN
 	}
-	t, k.backlog = k.backlog[0], k.backlog[1:]
-	return t, 0
+	conn, k.backlog = k.backlog[0], k.backlog[1:]
+	return conn, 0
 }
 
+// connect begins the handshake, and returns EINPROGRESS, as for a socket that doesn't block. It
+// first gives the socket a port and a source address if it has none.
 func (k *socket) connect(remote netip.AddrPort) errno {
 	if remote.Addr().IsUnspecified() {
 		remote = netip.AddrPortFrom(loopback, remote.Port())
@@ -145,8 +150,8 @@ func (k *socket) release() {
 	if k.stream != nil {
 		k.stream.abandon()
 	}
-	for _, t := range k.backlog {
-		t.abort()
+	for _, conn := range k.backlog {
+		conn.abort()
 	}
 	k.isListening, k.backlog = false, nil
 }

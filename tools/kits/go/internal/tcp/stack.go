@@ -49,18 +49,18 @@ func New(self, incarnation uint64,
 // Receive handles a message of another stack. It keeps no reference to it.
 func (s *Stack) Receive(from uint64, message []byte) {
 	for l, now := s.linkTo(from), clock(); len(message) > 0; {
-		var g segment
-		g, message = decode(message, from, s.self)
-		s.dispatch(l, &g, now)
+		var seg segment
+		seg, message = decode(message, from, s.self)
+		s.dispatch(l, &seg, now)
 	}
 }
 
 // PeerEnded resets the streams to a process that has ended. A stream that is still dialing is
 // spared, because the notice may be late, and the peer's next process may already listen.
 func (s *Stack) PeerEnded(peer, incarnation uint64) {
-	for _, t := range s.linkTo(peer).streams {
-		if t.phase != dialing && t.peerID>>32 == incarnation {
-			t.wasReset()
+	for _, conn := range s.linkTo(peer).streams {
+		if conn.phase != dialing && conn.peerID>>32 == incarnation {
+			conn.wasReset()
 		}
 	}
 }
@@ -72,13 +72,14 @@ func (s *Stack) Flush() {
 		if l.peer == s.self {
 			continue
 		}
-		if l.collect(now); len(l.outbox) > 0 {
+		l.collect(now)
+		if len(l.outbox) > 0 {
 			message := encode(l.outbox)
 			l.outbox = l.outbox[:0]
 			s.send(l.peer, message, func() string { return describe(message) })
 		}
-		for _, t := range l.streams {
-			next = least(next, least(t.nextSegment(), t.expiry()))
+		for _, conn := range l.streams {
+			next = least(next, least(conn.nextSegment(), conn.expiry()))
 		}
 	}
 	s.setAlarm(next, now)
@@ -110,39 +111,41 @@ func (s *Stack) linkTo(peer uint64) *link {
 // that could still wait go with it.
 func (l *link) collect(now instant) {
 	isDue := len(l.outbox) > 0
-	for _, t := range l.streams {
-		isDue = isDue || t.nextSegment() <= now
+	for _, conn := range l.streams {
+		isDue = isDue || conn.nextSegment() <= now
 	}
 	alive := l.streams[:0]
-	for _, t := range l.streams {
-		if isDue && t.phase != ended {
-			t.transmit(now)
+	for _, conn := range l.streams {
+		if isDue && conn.phase != ended {
+			conn.transmit(now)
 		}
-		if t.phase != ended {
-			alive = append(alive, t)
+		if conn.phase != ended {
+			alive = append(alive, conn)
 		}
 	}
 	l.streams = alive
 }
 
-func (s *Stack) dispatch(l *link, g *segment, now instant) {
-	for _, t := range l.streams {
-		if t.isTargetOf(g) {
-			t.receive(g, now)
+// dispatch passes a segment to its stream. Without one, a dialer's segment for a listening port
+// begins a new stream, and any other gets a reset, unless it is a reset itself.
+func (s *Stack) dispatch(l *link, seg *segment, now instant) {
+	for _, conn := range l.streams {
+		if conn.isTargetOf(seg) {
+			conn.receive(seg, now)
 			return
 		}
 	}
-	if g.has(flagRST) {
+	if seg.has(flagRST) {
 		return
 	}
-	listener := s.listenerAt(g.target)
-	if g.to != 0 || listener == nil {
-		l.outbox = append(l.outbox, g.resetReply())
+	listener := s.listenerAt(seg.target)
+	if seg.to != 0 || listener == nil {
+		l.outbox = append(l.outbox, seg.resetReply())
 		return
 	}
-	accepted := &socket{stack: s, local: g.target, options: listener.options.clone()}
-	t := accepted.newStream(l, g.source)
-	t.phase, t.peerID, t.listener = accepting, g.from, listener
+	accepted := &socket{stack: s, local: seg.target, options: listener.options.clone()}
+	conn := accepted.newStream(l, seg.source)
+	conn.phase, conn.peerID, conn.listener = accepting, seg.from, listener
 }
 
 func (s *Stack) setAlarm(next, now instant) {
@@ -163,9 +166,9 @@ func (s *Stack) expire() {
 	s.alarm = never
 	now := clock()
 	for _, l := range s.links {
-		for _, t := range l.streams {
-			if l.peer != s.self && t.expiry() <= now {
-				t.end(syscall.ETIMEDOUT)
+		for _, conn := range l.streams {
+			if l.peer != s.self && conn.expiry() <= now {
+				conn.end(syscall.ETIMEDOUT)
 			}
 		}
 	}

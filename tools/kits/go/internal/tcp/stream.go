@@ -86,6 +86,8 @@ func (t *stream) read(buffer []byte) (int, errno) {
 	return count, err
 }
 
+// write buffers as much of the data as fits, and returns that count. The segments leave at the end
+// of the event.
 func (t *stream) write(data []byte) (int, errno) {
 	switch {
 	case t.failure != 0:

@@ -64,35 +64,35 @@ func (t *stream) nextAcknowledgment() instant {
 
 // nextProbe returns the time for a retransmission, or for a probe of a full window or an idle peer.
 func (t *stream) nextProbe() instant {
-	switch o := &t.options; {
+	switch settings := &t.options; {
 	case t.isLocal():
 	case t.isWaiting():
 		return t.triedAt + t.retryDelay()
-	case o.keepsAlive && t.triedAt > t.heardAt:
-		return t.triedAt + o.interval
-	case o.keepsAlive:
-		return t.heardAt + o.idle
+	case settings.keepsAlive && t.triedAt > t.heardAt:
+		return t.triedAt + settings.interval
+	case settings.keepsAlive:
+		return t.heardAt + settings.idle
 	}
 	return never
 }
 
 // expiry returns when the stream times out, unless it hears from its peer.
 func (t *stream) expiry() instant {
-	switch o, since := &t.options, greatest(t.heardAt, t.waitsSince); {
+	switch settings, since := &t.options, greatest(t.heardAt, t.waitsSince); {
 	case t.phase == ended:
-	case t.isWaiting() && o.userTimeout > 0:
-		return since + o.userTimeout
+	case t.isWaiting() && settings.userTimeout > 0:
+		return since + settings.userTimeout
 	case t.phase != established:
 		return since + handshakeTimeout
 	case t.isOrphan:
 		return since + orphanTimeout
 	case t.isWaiting():
 		return since + dataTimeout
-	case !o.keepsAlive || t.triedAt <= t.heardAt: // no probe is unanswered
-	case o.userTimeout > 0:
-		return greatest(t.heardAt+o.userTimeout, since+o.interval)
+	case !settings.keepsAlive || t.triedAt <= t.heardAt: // no probe is unanswered
+	case settings.userTimeout > 0:
+		return greatest(t.heardAt+settings.userTimeout, since+settings.interval)
 	default:
-		return since + o.interval*time.Duration(o.probeCount)
+		return since + settings.interval*time.Duration(settings.probeCount)
 	}
 	return never
 }
