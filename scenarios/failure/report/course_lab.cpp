@@ -8,6 +8,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "scenarios/failure/compat/lab_title.hpp"
 #include "scenarios/runner/faults/counts.hpp"
 
 namespace whitewater::scenarios {
@@ -107,7 +108,8 @@ std::optional<LabPart> lab_part_numbered(std::uint64_t number) {
 // whitewater.h leave free. Package lab of the kit for Go sets them.
 std::optional<LabPart> declared_lab_part(const GuestRaft& guest) {
     constexpr int lab_parts_shift = 60;
-    return lab_part_numbered(guest.adapter().functions().supports >> lab_parts_shift);
+    const std::uint64_t declared = guest.adapter().functions().supports >> lab_parts_shift;
+    return lab_part_numbered(declared != 0 ? declared : lab_parts_in_old_title(guest.title()));
 }
 
 bool is_course_lab(const GuestRaft& guest) {

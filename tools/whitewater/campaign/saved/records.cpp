@@ -3,6 +3,7 @@
 
 #include <stdexcept>
 
+#include "scenarios/failure/compat/lab_title.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/judge/subcase.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
@@ -212,7 +213,9 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),
                          .files_option = json.value("files_option", "")};
-        plan.declared.lab_part = scenarios::lab_part_numbered(json.value("lab_parts", 0U));
+        const std::uint64_t implied_parts = scenarios::lab_parts_in_old_title(plan.raft_title);
+        plan.declared.lab_part =
+            scenarios::lab_part_numbered(json.value("lab_parts", implied_parts));
         plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);
