@@ -24,7 +24,7 @@ void expect_found(Dialect correct, Habit mistake, const std::string& id, const s
         speak(wrong);
         const scenarios::RunResult result = run(scenario);
         is_found = std::any_of(result.findings.begin(), result.findings.end(),
-                               [&](const auto& each) { return each.id.starts_with(id); });
+                               [&](const auto& finding) { return finding.id.starts_with(id); });
         if (others.empty()) others = alarm_of(scenario, result);
     }
     EXPECT_TRUE(is_found) << name_of(wrong) << " never has " << id << "\n" << others;

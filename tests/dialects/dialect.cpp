@@ -116,7 +116,7 @@ constexpr Conflict conflicts[] = {
 // Each dialect costs a run of the library and of all bugs, so these habits share one with another.
 struct Companion {
     Habit habit;
-    Habit of;
+    Habit main_habit;
 };
 constexpr Companion companions[] = {
     {last_heartbeat, retires_at_once},  {wraps_commands, first_entries},
@@ -128,7 +128,7 @@ constexpr Companion companions[] = {
 
 bool is_companion(Habit habit) {
     return std::any_of(std::begin(companions), std::end(companions),
-                       [&](const Companion& each) { return each.habit == habit; });
+                       [&](const Companion& companion) { return companion.habit == habit; });
 }
 
 bool fits(Habit habit, Dialect dialect) {
@@ -173,8 +173,8 @@ std::vector<Dialect> all_dialects() {
     for (const Habit habit : all_habits()) {
         if (is_companion(habit)) continue;
         Dialect dialect{habit};
-        for (const Companion& each : companions)
-            if (each.of == habit) dialect.add(each.habit);
+        for (const Companion& companion : companions)
+            if (companion.main_habit == habit) dialect.add(companion.habit);
         all.push_back(dialect);
         dialect.add(blocking_saves);
         all.push_back(dialect);

@@ -24,8 +24,6 @@
 namespace whitewater::dialects {
 namespace {
 
-using Words = std::vector<std::string>;
-
 std::uint64_t seed_in(const std::string& word) {
     std::uint64_t seed = 0;
     const auto read = std::from_chars(word.data(), word.data() + word.size(), seed);
@@ -33,7 +31,7 @@ std::uint64_t seed_in(const std::string& word) {
     return seed;
 }
 
-scenarios::Scenario prepare(std::uint64_t seed, const Words& words) {
+scenarios::Scenario prepare(std::uint64_t seed, const std::vector<std::string>& words) {
     const auto dialect = words.size() > 2 ? dialect_named(words[2]) : random_mixture(seed);
     if (!dialect) throw std::runtime_error(words[2] + " is no dialect");
     speak(*dialect);
@@ -52,7 +50,7 @@ scenarios::Scenario prepare(std::uint64_t seed, const Words& words) {
     return *scenario;
 }
 
-int search_bug(std::uint64_t first, std::uint64_t last, const Words& words) {
+int search_bug(std::uint64_t first, std::uint64_t last, const std::vector<std::string>& words) {
     prepare(first, words);
     const Exception* exception = exception_for(words[4], spoken);
     if (exception != nullptr && exception->seen == Seen::nothing) {
@@ -62,7 +60,7 @@ int search_bug(std::uint64_t first, std::uint64_t last, const Words& words) {
     DutySums duties;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         const scenarios::RunResult result = duties.run(prepare(seed, words));
-        Words alarms = duties.alarms();
+        std::vector<std::string> alarms = duties.alarms();
         for (const scenarios::Finding& advice : result.advice) alarms.push_back(advice.id);
         if (result.verdict != scenarios::Verdict::passed) alarms = {result.findings.front().id};
         if (alarms.empty()) continue;
@@ -72,7 +70,7 @@ int search_bug(std::uint64_t first, std::uint64_t last, const Words& words) {
     return 0;
 }
 
-int run_seeds(const Words& words) {
+int run_seeds(const std::vector<std::string>& words) {
     if (words.size() < 2 || words.size() > 5)
         throw std::runtime_error("usage: run_dialects FIRST LAST [DIALECT [SCENARIO-FILE [BUG]]]");
     const std::uint64_t first = seed_in(words[0]);

@@ -31,15 +31,15 @@ ww_bytes bytes_of_text(std::string_view text) {
 Entry entry_of(const ww_entry& entry) {
     if (entry.kind == WW_WRAPPED_COMMAND)
         return {{entry.term}, EntryKind::command, view_of(entry.data).subspan(entry.tag)};
-    const EntryKind kind = entry.kind == WW_COMMAND ? EntryKind::command
-                           : entry.kind == WW_NOOP  ? EntryKind::noop
-                                                    : EntryKind::configuration;
+    EntryKind kind = EntryKind::configuration;
+    if (entry.kind == WW_COMMAND) kind = EntryKind::command;
+    if (entry.kind == WW_NOOP) kind = EntryKind::noop;
     return {{entry.term}, kind, view_of(entry.data)};
 }
 ww_entry entry_of(const Entry& entry) {
-    const std::uint32_t kind = entry.kind == EntryKind::command ? WW_COMMAND
-                               : entry.kind == EntryKind::noop  ? WW_NOOP
-                                                                : WW_CONFIGURATION;
+    std::uint32_t kind = WW_CONFIGURATION;
+    if (entry.kind == EntryKind::command) kind = WW_COMMAND;
+    if (entry.kind == EntryKind::noop) kind = WW_NOOP;
     return {entry.term.value, kind, 0, bytes_of(entry.command)};
 }
 

@@ -11,7 +11,7 @@ namespace {
 
 std::string exemption_ids(const RunResult& result) {
     std::string ids;
-    for (const Exemption& each : result.exemptions) ids += (ids.empty() ? "" : " ") + each.id;
+    for (const Exemption& exemption : result.exemptions) ids += (ids.empty() ? "" : " ") + exemption.id;
     return ids;
 }
 

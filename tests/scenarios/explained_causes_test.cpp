@@ -170,8 +170,8 @@ TEST(ExplainedCircumstances, AreRefutedIfOneFieldChanges) {
                 if (claim.index() < first) continue;
                 kinds.insert(claim.index());
                 const auto altered = std::visit([](const auto& c) { return changed(c); }, claim);
-                for (const kv::Claim& each : altered)
-                    EXPECT_TRUE(checker.problem(each).has_value()) << kv::words_of(each);
+                for (const kv::Claim& false_claim : altered)
+                    EXPECT_TRUE(checker.problem(false_claim).has_value()) << kv::words_of(false_claim);
             }
         }
     }

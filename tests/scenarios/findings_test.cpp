@@ -27,7 +27,7 @@ RunResult run_ignoring(Known known) {
 
 bool has(const RunResult& result, std::string_view id) {
     return std::any_of(result.findings.begin(), result.findings.end(),
-                       [id](const Finding& each) { return each.id == id; });
+                       [id](const Finding& finding) { return finding.id == id; });
 }
 
 // tests/stored/check_ids pins the IDs without a hash.

@@ -7,7 +7,7 @@
 namespace whitewater::tools::situations_test {
 namespace {
 
-CommandResult search_into(const std::string& folder, Words options) {
+CommandResult search_into(const std::string& folder, std::vector<std::string> options) {
     std::filesystem::remove_all(folder);
     options.insert(options.end(), {"--swarm", "--seeds", "1..40", "--out", folder});
     return result_of(explore_command, options);

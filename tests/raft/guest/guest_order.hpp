@@ -107,12 +107,14 @@ class GuestOrder : public ::testing::Test, StateMachine {
         }
         if (!effects_.writes.empty()) add("write");
         syncs_.insert(syncs_.end(), effects_.syncs.begin(), effects_.syncs.end());
-        for (const Outgoing& message : effects_.messages)
-            add(message.after > effects_.durable ? "hold"
-                : message.precedes_save          ? "send early"
-                                                 : "send");
-        for (const Applied& each : effects_.applied)
-            add(fmt::format("apply {}", each.entry.index.value));
+        for (const Outgoing& message : effects_.messages) {
+            if (message.after > effects_.durable)
+                add("hold");
+            else
+                add(message.precedes_save ? "send early" : "send");
+        }
+        for (const Applied& applied : effects_.applied)
+            add(fmt::format("apply {}", applied.entry.index.value));
         if (effects_.has_left) add("leave");
     }
 

@@ -33,8 +33,8 @@ std::string words_for(const ww_start& from) {
                                     from.voted_for, from.snapshot.index, from.first_index);
     for (const ww_entry& entry : std::span(from.entries, from.entry_count))
         words += fmt::format(" {}", entry.term);
-    for (const ww_key& each : std::span(from.keys, from.key_count))
-        words += fmt::format(" {}={}", as_text(view_of(each.key)), as_text(view_of(each.value)));
+    for (const ww_key& saved : std::span(from.keys, from.key_count))
+        words += fmt::format(" {}={}", as_text(view_of(saved.key)), as_text(view_of(saved.value)));
     return words;
 }
 
@@ -212,8 +212,8 @@ class GuestThatAppliesLate : public ::testing::Test {
     std::string step(const raft::Input& input) {
         std::string applied;
         for (guest_.step(LocalTime{2}, input, effects_);; guest_.resume(effects_)) {
-            for (const raft::Applied& each : effects_.applied)
-                applied += std::to_string(each.entry.index.value);
+            for (const raft::Applied& command : effects_.applied)
+                applied += std::to_string(command.entry.index.value);
             if (!effects_.has_more) return applied;
         }
     }

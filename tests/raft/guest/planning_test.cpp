@@ -31,8 +31,8 @@ std::string step_between(const Members& from, const Members& to,
         EXPECT_EQ(event.peer == 1, method == joint);
         constexpr const char* words[] = {"", "learner", "voter", "promote", "demote", "remove"};
         const auto* changes = static_cast<const ww_change*>(event.data.data);
-        for (const ww_change& each : std::span(changes, event.data.size / sizeof(ww_change)))
-            step += fmt::format("{} n{};", words[each.kind], each.id);
+        for (const ww_change& change : std::span(changes, event.data.size / sizeof(ww_change)))
+            step += fmt::format("{} n{};", words[change.kind], change.id);
     };
     server.step(ChangeMembers{configuration_of(to), method}, milliseconds(2));
     return step;

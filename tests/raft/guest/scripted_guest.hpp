@@ -22,8 +22,8 @@ struct ScriptedGuest : StateMachine {
     }
 
     // Returns the number of commands that the step has applied.
-    std::size_t step(const Input& input, Duration at) {
-        guest->step(LocalTime{at.us}, input, effects);
+    std::size_t step(const Input& input, Duration time) {
+        guest->step(LocalTime{time.us}, input, effects);
         std::size_t applied = effects.applied.size();
         for (; effects.has_more; applied += effects.applied.size()) guest->resume(effects);
         return applied;

@@ -31,7 +31,7 @@ inline RunResult run_as(const ww_raft& raft, const Scenario& scenario, RunOption
 // Returns the IDs of the exemptions, each with a space after it.
 inline std::string exempt(const RunResult& result) {
     std::string ids;
-    for (const Exemption& each : result.exemptions) ids += each.id + " ";
+    for (const Exemption& exemption : result.exemptions) ids += exemption.id + " ";
     return ids;
 }
 

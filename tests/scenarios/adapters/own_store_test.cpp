@@ -8,7 +8,7 @@ namespace {
 
 std::string ids_in(const std::vector<Finding>& findings) {
     std::string ids;
-    for (const Finding& each : findings) ids += (ids.empty() ? "" : " ") + each.id;
+    for (const Finding& finding : findings) ids += (ids.empty() ? "" : " ") + finding.id;
     return ids;
 }
 

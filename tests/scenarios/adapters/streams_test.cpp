@@ -141,7 +141,7 @@ TEST(Stream, RefusesWrongActions) {
         [](ww_message& message) { message.stream_action = WW_STREAM_TIMEOUT; },
         [](ww_message& message) { message.stream_action = WW_STREAM_CONNECT; },
         [](ww_message& message) { message.after_save = 1; }};
-    for (const auto& each : mistakes) EXPECT_EQ(talk("", each), "adapter.bad_argument");
+    for (const auto& mistake : mistakes) EXPECT_EQ(talk("", mistake), "adapter.bad_argument");
 }
 
 }  // namespace

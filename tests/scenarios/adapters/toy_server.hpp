@@ -32,9 +32,9 @@ struct ToyServer {
             const auto& act = event->kind == WW_REQUEST ? script().request : script().other;
             if (act) act(*static_cast<ToyServer*>(server), *event);
         };
-        raft.status = [](void* of, ww_status* out) {
+        raft.status = [](void* instance, ww_status* out) {
             static const ww_member both[] = {{1, 1}, {2, 1}};
-            const auto& server = *static_cast<ToyServer*>(of);
+            const auto& server = *static_cast<ToyServer*>(instance);
             out->role = server.id == 1 ? WW_LEADER : WW_FOLLOWER;
             out->term = 1;
             out->members = both;

@@ -38,7 +38,7 @@ Count count_of(const Neglect& neglect, std::set<Feature> lacking = {}) {
             .value();
     const auto all = all_budgets();
     const auto row = std::find_if(all.begin(), all.end(),
-                                  [&](const Budget& each) { return each.name == neglect.duty; });
+                                  [&](const Budget& budget) { return budget.name == neglect.duty; });
     return counts_of(scenario, neglect, std::move(lacking))
         .at(static_cast<std::size_t>(row - all.begin()));
 }
@@ -59,7 +59,7 @@ Alteration deaf_to() {
 
 Alteration never_sending(raft::MessageKind kind) {
     return {.change = [kind](raft::Effects& effects) {
-        std::erase_if(effects.messages, [kind](const auto& each) { return each.kind == kind; });
+        std::erase_if(effects.messages, [kind](const auto& message) { return message.kind == kind; });
     }};
 }
 
@@ -71,8 +71,8 @@ const std::string reads = "elect n1\nload c1 get 100% on 1 keys every 70ms for 1
 TEST(Duties, NoticeAStaleCommitIndexButNotAnAppendWithoutOne) {
     const auto showing = [](std::uint64_t index) {
         return Alteration{.change = [index](raft::Effects& effects) {
-            for (raft::Outgoing& each : effects.messages)
-                if (each.content) each.content->commit = {index};
+            for (raft::Outgoing& message : effects.messages)
+                if (message.content) message.content->commit = {index};
         }};
     };
     expect_noticed({"stale_commits", writes, showing(1)});
@@ -127,7 +127,7 @@ TEST(Duties, NoticeASettingWithoutItsEffect) {
         {"refused_requests", writes, {}, [](S& s) { s.uncommitted = 1; }},
         {"ignored_overload", "raft uncommitted 2\n" + writes, {}, [](S& s) { s.uncommitted = 3; }},
     };
-    for (const Neglect& each : all) expect_noticed(each);
+    for (const Neglect& neglect : all) expect_noticed(neglect);
 }
 
 TEST(Duties, ExcuseOnlyTheServerThatAppliesSlowly) {
@@ -158,7 +158,7 @@ TEST(Duties, NoticeAFeatureWithoutItsEffect) {
         {"unanswered_appends", "", never_sending(append_entries_reply)},
         {"silent_leaders", "", never_sending(append_entries)},
     };
-    for (const Neglect& each : all) expect_noticed(each);
+    for (const Neglect& neglect : all) expect_noticed(neglect);
 }
 
 TEST(Duties, DemandNoSettingThatARaftDoesNotDeclare) {

@@ -143,8 +143,8 @@ TEST(CorrectRaft, GivesEachCheckThatIsNotSkippedSomethingToCompare) {
         Names expected = checks_beyond_these_runs();
         // checked_without() passes no reads on.
         expected.insert({"read_covers_writes", "read_is_confirmed"});
-        for (const raft::SkippedCheck& each : checks_skipped_without(missing))
-            expected.insert(name_of(each.check));
+        for (const raft::SkippedCheck& skipped : checks_skipped_without(missing))
+            expected.insert(name_of(skipped.check));
         Names idle = all_checks();
         for (std::uint64_t seed = 1; seed <= 60 && idle != expected; ++seed)
             run_without(missing, seed, idle);

@@ -85,8 +85,8 @@ wait       1s
 
 bool tells(const Story& story, const std::vector<Finding>& found) {
     const auto has = [&found](Check check, Gravity gravity) {
-        return std::any_of(found.begin(), found.end(), [&](const Finding& each) {
-            return each.name == name_of(check) && each.gravity == gravity;
+        return std::any_of(found.begin(), found.end(), [&](const Finding& finding) {
+            return finding.name == name_of(check) && finding.gravity == gravity;
         });
     };
     return has(story.harm, Gravity::harm) &&

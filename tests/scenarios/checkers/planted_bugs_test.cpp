@@ -20,9 +20,9 @@ using Names = std::set<std::string>;
 Names also_violated_by(const std::string& bug) {
     constexpr std::string_view field = "\n# also violates:";
     const std::string text = testing::read_project_file("scenarios/library/bugs/" + bug + ".bug");
-    const std::size_t at = text.find(field);
-    if (at == std::string::npos) return {};
-    const std::size_t begin = at + field.size();
+    const std::size_t field_start = text.find(field);
+    if (field_start == std::string::npos) return {};
+    const std::size_t begin = field_start + field.size();
     std::istringstream words(text.substr(begin, text.find('\n', begin) - begin));
     Names checks;
     for (std::string check; words >> check;) checks.insert(check);
@@ -47,7 +47,7 @@ Search search_for(const std::string& check, const std::string& bug) {
     for (; options.seed <= scenario.setup.must->seeds && !search.is_violated; ++options.seed) {
         const std::vector<Finding> found = run(scenario, options).findings;
         search.is_violated = std::any_of(found.begin(), found.end(),
-                                         [&](const Finding& each) { return each.name == check; });
+                                         [&](const Finding& finding) { return finding.name == check; });
     }
     return search;
 }

@@ -24,8 +24,8 @@ RunOptions hasty_with(raft::Promise::Kind kind) {
 }
 
 bool has_led_to(const RunResult& result, std::string_view check) {
-    return std::any_of(result.excused.begin(), result.excused.end(), [&](const auto& each) {
-        return each.is_consequence && each.finding.name == check;
+    return std::any_of(result.excused.begin(), result.excused.end(), [&](const auto& excused) {
+        return excused.is_consequence && excused.finding.name == check;
     });
 }
 
@@ -54,13 +54,13 @@ TEST(Consequences, OfOneHazardNeedNoWordsOfTheirOwn) {
         {"forget_term_on_restart", "monotonic_term.decreased", "election_safety"},
         {"lease_clock_drift", "exclusive_lease.commit", "exclusive_lease"},
     };
-    for (const auto& each : cases) {
+    for (const auto& example : cases) {
         sim::Trace trace;
-        const RunResult result = demo_knowing(each.bug, each.word, &trace);
+        const RunResult result = demo_knowing(example.bug, example.word, &trace);
         EXPECT_TRUE(result.verdict == Verdict::passed || was_ended_by_known(result))
-            << each.bug << ": " << complaint(result);
-        EXPECT_TRUE(has_led_to(result, each.harm)) << each.bug << "\n" << details(result);
-        EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << each.bug;
+            << example.bug << ": " << complaint(result);
+        EXPECT_TRUE(has_led_to(result, example.harm)) << example.bug << "\n" << details(result);
+        EXPECT_TRUE(kv::judge_offline(trace).findings.is_empty()) << example.bug;
     }
 }
 

@@ -29,7 +29,7 @@ Tally tally_of(const std::string& text, const Alteration& alteration, std::uint6
 // Returns the IDs, each followed by a space.
 std::string lacks_of(const Tally& tally, const std::set<std::string>& known = {}) {
     std::string ids;
-    for (const Finding& each : judge_vacuity(tally, known).findings) ids += each.id + " ";
+    for (const Finding& finding : judge_vacuity(tally, known).findings) ids += finding.id + " ";
     return ids;
 }
 
@@ -57,9 +57,9 @@ TEST(Substance, NeedsEachFeatureThatWasAskedForToWorkOnce) {
         {"spares 2\nelect n1\nmembers n1 n4 n5 for 500ms\n", ignoring<raft::ChangeMembers>(),
          "unused_feature.membership unused_feature.joint_consensus "},
     };
-    for (const auto& each : cases) {
-        EXPECT_EQ(lacks_of(tally_of(each.text, each.alteration)), each.lacks) << each.text;
-        EXPECT_EQ(lacks_of(tally_of(each.text, {})), "") << each.text;
+    for (const auto& example : cases) {
+        EXPECT_EQ(lacks_of(tally_of(example.text, example.alteration)), example.lacks) << example.text;
+        EXPECT_EQ(lacks_of(tally_of(example.text, {})), "") << example.text;
     }
 }
 

@@ -95,10 +95,10 @@ void expect_explanation_of_each_step(const Story& story) {
     EXPECT_EQ(explanation.refuted, std::vector<std::string>{});
     std::string text;
     for (const kv::Sentence& sentence : explanation.sentences) text += sentence.text + "\n";
-    std::size_t at = 0;
+    std::size_t offset = 0;
     for (const Step& step : story.scenario.steps) {
-        at = text.find('"' + step.text + '"', at);
-        ASSERT_NE(at++, std::string::npos) << step.text << " is missing in\n" << text;
+        offset = text.find('"' + step.text + '"', offset);
+        ASSERT_NE(offset++, std::string::npos) << step.text << " is missing in\n" << text;
     }
 }
 

@@ -33,8 +33,8 @@ TEST(Futures, BreakTheSameRuleAtTheSameTime) {
         for (std::uint64_t i = 0; i < 20; ++i) {
             const Scenario future = continuation_of(*past, Draws(Key(i)), {});
             const std::vector<Finding> all = run_here(future, {}).findings;
-            EXPECT_TRUE(std::any_of(all.begin(), all.end(), [&](const Finding& each) {
-                return each.at == hazard.at && each.sentence == hazard.sentence;
+            EXPECT_TRUE(std::any_of(all.begin(), all.end(), [&](const Finding& finding) {
+                return finding.at == hazard.at && finding.sentence == hazard.sentence;
             })) << print(future);
         }
     }

@@ -20,10 +20,10 @@ Ids outcomes_of(const std::string& text) {
     Ids ids;
     for (scenario.setup.seed = 1; scenario.setup.seed <= 30; ++scenario.setup.seed) {
         const RunResult result = run_here(scenario, options);
-        for (const Finding& each : result.findings)
-            ids.insert(each.where.line == 0 ? each.id : each.name);
-        for (const Finding& each : result.advice) ids.insert("advice " + each.id);
-        for (const Exemption& each : result.exemptions) ids.insert("exempt " + each.id);
+        for (const Finding& finding : result.findings)
+            ids.insert(finding.where.line == 0 ? finding.id : finding.name);
+        for (const Finding& advice : result.advice) ids.insert("advice " + advice.id);
+        for (const Exemption& exemption : result.exemptions) ids.insert("exempt " + exemption.id);
     }
     return ids;
 }

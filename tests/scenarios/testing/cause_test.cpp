@@ -42,9 +42,9 @@ std::string separated(const std::map<Ids, RunResult>& runs, SeparationScope reac
         return ObservedRun{runs.at(known)};
     };
     std::string text;
-    for (const FailedRun& each : failures_in(repeat({}, 0), repeat, reach))
-        text += fmt::format("{} from {} behind [{}]\n", each.finding.id, each.pattern.symptom,
-                            fmt::join(each.behind, " "));
+    for (const FailedRun& failure : failures_in(repeat({}, 0), repeat, reach))
+        text += fmt::format("{} from {} behind [{}]\n", failure.finding.id, failure.pattern.symptom,
+                            fmt::join(failure.behind, " "));
     return text;
 }
 

@@ -20,7 +20,7 @@ T one_of(const std::vector<T>& values) {
 
 Paths paths_in(const FileTree& files) {
     Paths paths;
-    for (const auto& each : files.list()) paths[each.path] = each.number;
+    for (const auto& entry : files.list()) paths[entry.path] = entry.number;
     return paths;
 }
 
@@ -43,13 +43,13 @@ struct History {
         const auto any_version = [this](const auto& fits) {
             return std::any_of(versions.begin() + static_cast<long>(synced), versions.end(), fits);
         };
-        for (std::size_t at = 0; at < content.size(); at += grain)
-            if (!any_version([&](const auto& each) {
-                    return content[at] == (at < each.size() ? each[at] : '\0');
+        for (std::size_t offset = 0; offset < content.size(); offset += grain)
+            if (!any_version([&](const auto& version) {
+                    return content[offset] == (offset < version.size() ? version[offset] : '\0');
                 }))
                 return false;
-        return any_version([&](const auto& each) { return each.size() <= content.size(); }) &&
-               any_version([&](const auto& each) { return each.size() >= content.size(); });
+        return any_version([&](const auto& version) { return version.size() <= content.size(); }) &&
+               any_version([&](const auto& version) { return version.size() >= content.size(); });
     }
     static constexpr std::size_t grain = 128;  // divides all offsets and sizes
 };
@@ -139,9 +139,9 @@ RC_GTEST_PROP(FileLaws, TheCacheIsWhatKeepingOrSyncingEverythingLeaves, ()) {
     Program program(one_of<Model>({Model::journal, Model::posix}), {"end"});
     const FileTree& cache = program.steps.files();
     RC_ASSERT(paths_in(cache) == program.names.back());
-    for (const auto& each : cache.list())
-        RC_ASSERT(content_of(*cache.find(each.number)) ==
-                  program.files[each.number].versions.back());
+    for (const auto& entry : cache.list())
+        RC_ASSERT(content_of(*cache.find(entry.number)) ==
+                  program.files[entry.number].versions.back());
     RC_ASSERT(describe_files(program.steps.after({Key(0), CrashStyle::keeping})) ==
               describe_files(cache));
     program.steps.take("settle");
@@ -152,9 +152,9 @@ RC_GTEST_PROP(FileLaws, SyncedDataSurvivesAndNoByteIsGarbage, ()) {
     Program program(one_of<Model>({Model::journal, Model::posix}), {"end", "end", "end", "fail"});
     for (int crash = 0; crash < 20; ++crash) {
         const FileTree left = program.after_any_crash();
-        for (const auto& each : left.list()) {
-            RC_ASSERT(program.files[each.number].allows(content_of(*left.find(each.number))));
-            RC_ASSERT(paths_in(left).at(left.path_of(each.number)) == each.number);
+        for (const auto& entry : left.list()) {
+            RC_ASSERT(program.files[entry.number].allows(content_of(*left.find(entry.number))));
+            RC_ASSERT(paths_in(left).at(left.path_of(entry.number)) == entry.number);
         }
         RC_ASSERT(left.next_number() == program.steps.files().next_number());
     }

@@ -191,9 +191,9 @@ States reports(const FileSteps& steps) {
     for (std::uint64_t seed = 1; seed <= 500; ++seed) {
         FileSystemRecord record = steps.record();
         std::string text;
-        for (const FileSystemRecord::Loss& each : record.lose_power({Key(seed), any}))
+        for (const FileSystemRecord::Loss& loss : record.lose_power({Key(seed), any}))
             text +=
-                fmt::format(", {} {}", each.event, fates.at(static_cast<std::size_t>(each.fate)));
+                fmt::format(", {} {}", loss.event, fates.at(static_cast<std::size_t>(loss.fate)));
         all.insert(describe_files(record.files()) + text);
     }
     return all;
@@ -216,8 +216,8 @@ TEST(FileLosses, SayWhatBecameOfEachChange) {
 TEST(FileLosses, NameNoWriteThatALaterOneHasCarriedToTheDisk) {
     EXPECT_EQ(reports(with_old(2, "write a 0 1 m; write a 1 1 n")),
               (States{"a=o2, 4 lost, 5 lost", "a=m1o1, 5 lost", "a=m1n1"}));
-    for (const std::string& each : reports(with_old(1, "write a 1 1 m; write a 2 1 n")))
-        EXPECT_NE(each.starts_with("a=o1m1"), each.find(", 4 ") != std::string::npos) << each;
+    for (const std::string& report : reports(with_old(1, "write a 1 1 m; write a 2 1 n")))
+        EXPECT_NE(report.starts_with("a=o1m1"), report.find(", 4 ") != std::string::npos) << report;
 }
 
 TEST(FileWriteBack, BeginsOnceMuchIsPending) {

@@ -25,8 +25,8 @@ FileNumber file_at(const std::string& path, const FileTree& files) {
 
 std::vector<std::string> split_at(const std::string& text, const std::string& separator) {
     std::vector<std::string> parts;
-    for (std::size_t at = 0; at < text.size(); at += parts.back().size() + separator.size())
-        parts.push_back(text.substr(at, text.find(separator, at) - at));
+    for (std::size_t begin = 0; begin < text.size(); begin += parts.back().size() + separator.size())
+        parts.push_back(text.substr(begin, text.find(separator, begin) - begin));
     return parts;
 }
 
@@ -64,13 +64,13 @@ std::string content_of(const FileTree::File& file) {
 
 std::string describe_files(const FileTree& files) {
     std::string text;
-    for (const FileTree::PathEntry& each : files.list()) {
-        const FileTree::File& file = *files.find(each.number);
-        text += " " + each.path + (file.is_folder ? "/" : "=");
+    for (const FileTree::PathEntry& entry : files.list()) {
+        const FileTree::File& file = *files.find(entry.number);
+        text += " " + entry.path + (file.is_folder ? "/" : "=");
         const std::string content = content_of(file);
-        for (std::size_t at = 0, end = 0; at < content.size(); at = end) {
-            end = std::min(content.find_first_not_of(content[at], at), content.size());
-            text += (content[at] == '\0' ? '_' : content[at]) + std::to_string(end - at);
+        for (std::size_t begin = 0, end = 0; begin < content.size(); begin = end) {
+            end = std::min(content.find_first_not_of(content[begin], begin), content.size());
+            text += (content[begin] == '\0' ? '_' : content[begin]) + std::to_string(end - begin);
         }
     }
     return text.empty() ? "nothing" : text.substr(1);
@@ -92,8 +92,8 @@ void FileSteps::take_one(const std::string& step) {
     if (step.starts_with("fail ")) return record_.fail_sync(syncs_.at(std::stoul(rest)));
     if (step == "settle") {
         record_.end_sync({FileChange::Kind::sync, root_folder, event_});
-        for (const auto& each : files().list())
-            record_.end_sync({FileChange::Kind::sync, each.number, event_});
+        for (const auto& entry : files().list())
+            record_.end_sync({FileChange::Kind::sync, entry.number, event_});
         now_ = now_ + milliseconds(20);
         return;
     }

@@ -40,17 +40,17 @@ bool can_leave(const FileSteps& steps, const std::string& state) {
 }
 
 TEST(RealFileSystems, LeaveOnlyStatesThatTheModelProduces) {
-    for (const Case& each : read_cases()) {
-        for (const std::string& state : each.real)
-            EXPECT_TRUE(can_leave(each.steps, state)) << each.name << ": " << state;
+    for (const Case& experiment : read_cases()) {
+        for (const std::string& state : experiment.real)
+            EXPECT_TRUE(can_leave(experiment.steps, state)) << experiment.name << ": " << state;
     }
 }
 
 TEST(RealFileSystems, LoseAsMuchAsTheModelUnlessTheTableSaysOtherwise) {
-    for (const Case& each : read_cases()) {
-        if (each.writes_back) continue;
-        const std::string least = each.steps.least();
-        EXPECT_EQ(each.real.contains(least) ? "" : least, each.least) << each.name;
+    for (const Case& experiment : read_cases()) {
+        if (experiment.writes_back) continue;
+        const std::string least = experiment.steps.least();
+        EXPECT_EQ(experiment.real.contains(least) ? "" : least, experiment.least) << experiment.name;
     }
 }
 

@@ -46,8 +46,8 @@ void mutexes_exclude_and_threads_have_their_own_variables() {
     std::mutex mutex;
     int sum = 0;
     std::vector<std::thread> threads(4);
-    for (std::thread& each : threads)
-        each = std::thread([&] {
+    for (std::thread& worker : threads)
+        worker = std::thread([&] {
             for (; own < 20; ++own) {
                 const std::lock_guard lock(mutex);
                 const int before = sum;
@@ -55,7 +55,7 @@ void mutexes_exclude_and_threads_have_their_own_variables() {
                 sum = before + 1;
             }
         });
-    for (std::thread& each : threads) each.join();
+    for (std::thread& worker : threads) worker.join();
     assert(sum == 80 && own == 0);
 }
 

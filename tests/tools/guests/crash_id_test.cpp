@@ -121,9 +121,9 @@ TEST(CrashId, HasNoHelperAndNoLineButKeepsItsOldId) {
          "panic_gap_in_load", "panic_gap_in_must"},
         {"Error: gap\n    at /a/raft.js:7:1\n    at step (/a/raft.js:9:1)", "error_gap_in_step",
          "error_gap_in_js_7_1"}};
-    for (const Case& each : cases) {
-        EXPECT_EQ(exit_after(each.text).id, "exit." + each.id);
-        EXPECT_EQ(exit_after(each.text).old_id, "exit.program exit." + each.old_id);
+    for (const Case& crash : cases) {
+        EXPECT_EQ(exit_after(crash.text).id, "exit." + crash.id);
+        EXPECT_EQ(exit_after(crash.text).old_id, "exit.program exit." + crash.old_id);
     }
 }
 

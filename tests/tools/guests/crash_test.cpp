@@ -12,7 +12,7 @@ TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
     struct Case {
         const char* how;
         std::string id;
-        Words old;
+        std::vector<std::string> old;
     };
     const Case cases[] = {
         {"crash", "crash.segmentation_fault_in_go_wrong", {"crash", "crash.sigsegv_in_tick"}},
@@ -22,17 +22,17 @@ TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
         {"helper", "crash.aborted_in_go_wrong", {"crash.aborted_in_require"}},
         {"exception", "exception.no_entry", {"exception", "exception.uncaught"}},
         {"failure", "failure.no_more_memory", {"failure", "failure.reported"}}};
-    for (Case each : cases) {
-        const CommandResult result = with_hostile(each.how, run_command, {short_scenario()});
-        EXPECT_EQ(result.code, 1) << each.how;
-        EXPECT_HAS(result.out, "  id: " + each.id + "\n");
-        each.old.push_back(each.id);
-        for (const std::string& word : each.old)
-            EXPECT_NE(with_hostile(each.how, run_command, {short_scenario(), "--known", word}).code,
+    for (Case crash : cases) {
+        const CommandResult result = with_hostile(crash.how, run_command, {short_scenario()});
+        EXPECT_EQ(result.code, 1) << crash.how;
+        EXPECT_HAS(result.out, "  id: " + crash.id + "\n");
+        crash.old.push_back(crash.id);
+        for (const std::string& word : crash.old)
+            EXPECT_NE(with_hostile(crash.how, run_command, {short_scenario(), "--known", word}).code,
                       1)
                 << word;
     }
-    const Words other = {short_scenario(), "--known", cases[0].id};
+    const std::vector<std::string> other = {short_scenario(), "--known", cases[0].id};
     EXPECT_EQ(with_hostile("other crash", run_command, other).code, 1);
 }
 

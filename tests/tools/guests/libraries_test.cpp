@@ -52,7 +52,7 @@ class NamedLibrary : public ::testing::Test {
     void write(const std::string& name, const std::string& text) const {
         write_bytes(adapter + "/" + name, as_bytes(text));
     }
-    CommandResult with(int (*command)(const Words&), Words words) const {
+    CommandResult with(int (*command)(const std::vector<std::string>&), std::vector<std::string> words) const {
         words.insert(words.end(), {short_scenario(), "--raft", adapter});
         return result_of(command, words);
     }
@@ -60,7 +60,7 @@ class NamedLibrary : public ::testing::Test {
         EXPECT_EQ(result.code, 2);
         EXPECT_HAS(result.err, words);
     }
-    std::string failure_found_with(Words words) const {
+    std::string failure_found_with(std::vector<std::string> words) const {
         words.insert(words.end(), {"--seed=1", "--no-shrink", "--out", out});
         EXPECT_EQ(with(explore_command, words).code, 4);
         return fs::directory_iterator(out + "/failures")->path();

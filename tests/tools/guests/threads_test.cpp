@@ -21,7 +21,7 @@ while True:
         write("D", 1)
 )";
 
-CommandResult run_with_threads(const std::string& setup, Words words = {}) {
+CommandResult run_with_threads(const std::string& setup, std::vector<std::string> words = {}) {
     words.insert(words.end(),
                  {short_scenario(setup), "--raft-command", python_program(with_threads)});
     return result_of(run_command, words);

@@ -11,7 +11,7 @@
 
 namespace whitewater::tools {
 
-inline CommandResult checked(const std::string& text, Words options = {}) {
+inline CommandResult checked(const std::string& text, std::vector<std::string> options = {}) {
     options.insert(options.begin(), file_of("history", text));
     return result_of(check_command, options);
 }

@@ -10,7 +10,7 @@ PASSED, UNSAFE, REFUSED, NOT_LINEARIZABLE, VACUOUS, UNDECIDED = 0, 1, 2, 3, 7, 8
 
 
 def json_lines(*objects: object) -> str:
-    return "".join(json.dumps(each) + "\n" for each in objects)
+    return "".join(json.dumps(record) + "\n" for record in objects)
 
 
 class CheckTest(unittest.TestCase):

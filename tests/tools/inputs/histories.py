@@ -156,7 +156,7 @@ class Events(CheckTest):
     def test_every_digit_of_a_time_counts(self) -> None:
         def timed(name: str, form: str, times: str) -> str:
             events = map(json.loads, put_and_get("k", "x", "x").splitlines())
-            return json_lines(*(each | {name: form.format(t)} for each, t in zip(events, times)))
+            return json_lines(*(event | {name: form.format(t)} for event, t in zip(events, times)))
         date = "2026-03-01T10:00:00.000000000{}Z"
         for form in date, "0.{}":
             self.expect(PASSED, timed("t", form, "1324"))

@@ -95,7 +95,7 @@ TEST(IgnoredInput, DoesNotReorderTheClientsIfItIsOfTheNemesis) {
 }
 
 TEST(IgnoredInput, MayExcuseAViolationInLogsOfServers) {
-    const auto leaders = [](const char* second, const Words& options = {}) {
+    const auto leaders = [](const char* second, const std::vector<std::string>& options = {}) {
         return checked(fmt::format(R"({{"node":1,"event":"leader","term":1,"group":1}})"
                                    "\n"
                                    R"({{"event":"leader","term":1,{}}})"

@@ -48,8 +48,9 @@ class OurEvents(CheckTest):
     def test_docker_splits_a_long_line(self) -> None:
         def applied(node: int, last: str) -> list[str]:
             line = f"node={node} event=apply term=1 index=1 data={'a' * 40_000}{last}\n"
-            return [json.dumps({"log": line[at:at + 2**14], "stream": "stderr"},
-                               separators=(",", ":")) + "\n" for at in range(0, len(line), 2**14)]
+            return [json.dumps({"log": line[start:start + 2**14], "stream": "stderr"},
+                               separators=(",", ":")) + "\n"
+                    for start in range(0, len(line), 2**14)]
         first = applied(1, "a")
         self.expect(PASSED, "".join(first + applied(10, "a")), says="ignored nothing")
         self.expect(UNSAFE, "".join(first + applied(2, "b")), says=".log:4")

@@ -21,7 +21,7 @@ LOGGERS = ["zap", "capnslog", "zap"]  # JSON and plain text
 def free_urls(count: int) -> list[str]:
     with contextlib.ExitStack() as stack:
         held = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [f"http://127.0.0.1:{each.getsockname()[1]}" for each in held]
+        return [f"http://127.0.0.1:{listener.getsockname()[1]}" for listener in held]
 
 
 class RealEtcd(CheckTest):

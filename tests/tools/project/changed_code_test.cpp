@@ -37,7 +37,7 @@ TEST(AFailedBuild, NamesEachFileWithAnErrorOnce) {
                                "warning: unused\n --> src/a.rs:1:1\n"
                                "error[E0308]: types\n   --> src/b.rs:20:5\n"
                                "[ERROR] /p/A.java:[12,5] cannot find symbol\n"),
-              (Words{"my dir/b.h:7", "disk.go:54", "src/b.rs:20", "/p/A.java:12"}));
+              (std::vector<std::string>{"my dir/b.h:7", "disk.go:54", "src/b.rs:20", "/p/A.java:12"}));
 }
 
 }  // namespace

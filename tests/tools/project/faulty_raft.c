@@ -188,11 +188,11 @@ static void handle_append(server* s, uint32_t from, rpc head, ww_bytes all) {
     }
     uint64_t index = head.index;
     uint64_t first_new = 0;
-    for (size_t at = sizeof head; at < all.size;) {
+    for (size_t offset = sizeof head; offset < all.size;) {
         packed entry;
-        memcpy(&entry, (const char*)all.data + at, sizeof entry);
-        const ww_bytes data = {(const char*)all.data + at + sizeof entry, entry.size};
-        at += sizeof entry + entry.size;
+        memcpy(&entry, (const char*)all.data + offset, sizeof entry);
+        const ww_bytes data = {(const char*)all.data + offset + sizeof entry, entry.size};
+        offset += sizeof entry + entry.size;
         const bool is_there = ++index <= s->last;
         const bool may_stay = !BUG("truncates_eagerly") || index <= s->commit;
         if (is_there && s->log[index].term == entry.term && may_stay) continue;

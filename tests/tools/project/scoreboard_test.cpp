@@ -34,7 +34,7 @@ class ThreeStalls : public ::testing::Test {
   protected:
     ThreeStalls() {
         board.add_original(old, run_until(60, stall));
-        for (Suspect* each : {&first, &second}) board.add_original(*each, run_until(5));
+        for (Suspect* suspect : {&first, &second}) board.add_original(*suspect, run_until(5));
     }
 
     void add_pairs(Suspect& suspect, int count, const RunResult& change) {

@@ -97,7 +97,8 @@ async def draw(server):
     print(*library.constants())
     done, _ = await asyncio.wait([asyncio.create_task(asyncio.sleep(0, i)) for i in range(20)])
     print([task.result() for task in done],
-          [await each for each in asyncio.as_completed([asyncio.sleep(0, i) for i in range(20)])])
+          [await future
+           for future in asyncio.as_completed([asyncio.sleep(0, i) for i in range(20)])])
 
 
 async def tell_date(server):

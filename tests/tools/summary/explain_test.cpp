@@ -13,9 +13,9 @@ namespace {
 
 bool is_explained(std::string_view word, std::string_view kind = "") {
     const std::vector<GlossaryEntry> entries = entries_for(std::string(word));
-    return std::any_of(entries.begin(), entries.end(), [&](const GlossaryEntry& each) {
-        return each.kind.ends_with(kind) && !each.meaning.empty() && !each.importance.empty() &&
-               !each.remedy.empty();
+    return std::any_of(entries.begin(), entries.end(), [&](const GlossaryEntry& entry) {
+        return entry.kind.ends_with(kind) && !entry.meaning.empty() && !entry.importance.empty() &&
+               !entry.remedy.empty();
     });
 }
 
@@ -27,8 +27,8 @@ TEST(Explain, KnowsEveryIdCheckAndCommonName) {
     EXPECT_GT(count, 250);
     for (const std::string_view check : raft::check_names())
         EXPECT_TRUE(is_explained(check)) << check;
-    for (const scenarios::CommonName& each : scenarios::common_names())
-        EXPECT_TRUE(is_explained(each.name, "kind of failure")) << each.name;
+    for (const scenarios::CommonName& common : scenarios::common_names())
+        EXPECT_TRUE(is_explained(common.name, "kind of failure")) << common.name;
     for (const char* word : {"await.step_5c0e1f7a", "exit.panic_in_main", "audit:flow_control",
                              "late_commits", "Stale-Read"})
         EXPECT_TRUE(is_explained(word)) << word;
@@ -96,8 +96,8 @@ TEST(Explain, BeginsWithTheTermInAnySpelling) {
 
 // A cell with a stray | or without backticks would lose a word or its text.
 TEST(Explain, HasATextForEveryWord) {
-    for (const GlossaryEntry& each : glossary())
-        EXPECT_TRUE(each.meaning.ends_with('.') || !each.page.empty()) << each.word;
+    for (const GlossaryEntry& entry : glossary())
+        EXPECT_TRUE(entry.meaning.ends_with('.') || !entry.page.empty()) << entry.word;
 }
 
 TEST(Explain, SuggestsWordsForATypo) {

@@ -28,29 +28,29 @@ ListedFailure lost_write() {
     return stored_failure("3/failures/lost-write", "durability.at_election");
 }
 
-Words titles_for(const ListedFailure& failure) {
-    Words titles;
+std::vector<std::string> titles_for(const ListedFailure& failure) {
+    std::vector<std::string> titles;
     for (const SimilarBug& bug : similar_upstream_bugs("hashicorp/raft", failure))
         titles.push_back(bug.title);
     return titles;
 }
 
 TEST(UpstreamBugs, WithOneIdAreToldApartByTheirNeeds) {
-    EXPECT_EQ(titles_for(lost_write()), Words{"Half a vote can lose a write"});
+    EXPECT_EQ(titles_for(lost_write()), std::vector<std::string>{"Half a vote can lose a write"});
     EXPECT_EQ(titles_for(stored_failure("2/failures/stale-read", "linearizability.no_order")),
-              Words{"A late reply confirms a stale read"});
+              std::vector<std::string>{"A late reply confirms a stale read"});
 }
 
 TEST(UpstreamBugs, AreNotNamedForAnEqualIdAlone) {
     EXPECT_EQ(titles_for(stored_failure("2/failures/stale-read", "durability.at_election")),
-              Words());
-    EXPECT_EQ(titles_for(stored_failure("never-saved", "durability.at_election")), Words());
+              std::vector<std::string>());
+    EXPECT_EQ(titles_for(stored_failure("never-saved", "durability.at_election")), std::vector<std::string>());
 }
 
 TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
     ListedFailure failure = lost_write();
     failure.status = ListedFailure::Status::is_new;
-    EXPECT_EQ(titles_for(failure), Words());
+    EXPECT_EQ(titles_for(failure), std::vector<std::string>());
 
     const fs::path copy = fs::path(::testing::TempDir()) / "whitewater.new_against_base";
     fs::remove_all(copy);
@@ -59,7 +59,7 @@ TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
     failure.status = ListedFailure::Status::found;
     EXPECT_EQ(titles_for(failure).size(), 1U);
     std::ofstream(copy / scenarios::failure_files::difference) << "n1 votes\n";
-    EXPECT_EQ(titles_for(failure), Words());
+    EXPECT_EQ(titles_for(failure), std::vector<std::string>());
     fs::remove_all(copy);
 }
 
@@ -78,7 +78,7 @@ TEST(UpstreamBugs, NeedOnlyIngredientsThatExist) {
     for (const ScenarioFile& file : files.value()) {
         const std::string needs = field_of_comment(read_scenario_text(file).value(), "Needs");
         if (needs.empty()) continue;
-        const Words names(std::sregex_token_iterator(needs.begin(), needs.end(), separator, -1),
+        const std::vector<std::string> names(std::sregex_token_iterator(needs.begin(), needs.end(), separator, -1),
                           {});
         for (const std::string& name : names)
             EXPECT_TRUE(name.starts_with("option ") || name.starts_with("do ") ||

@@ -16,7 +16,7 @@ std::string two_terms() {
     return event(1, "leader", 1) + event(2, "leader", 2);
 }
 
-CommandResult check_log(const std::string& text, Words words = {}) {
+CommandResult check_log(const std::string& text, std::vector<std::string> words = {}) {
     words.push_back(file_of("log", text));
     return result_of(check_command, words);
 }
@@ -99,7 +99,7 @@ TEST(MixedLogs, MayHaveTheFieldsOfLoggers) {
 }
 
 TEST(MixedLogs, ShowNoViolationThatAMissingEventWouldExplain) {
-    const auto code_with = [](const std::string& line, Words words = {}) {
+    const auto code_with = [](const std::string& line, std::vector<std::string> words = {}) {
         const std::string committed = event(2, "follower", 2) +
                                       event(2, "append", 2, R"(,"index":1,"entry_term":2)") +
                                       event(2, "commit", 2, R"(,"index":1)");

@@ -88,7 +88,8 @@ static void status(void *self, ww_status *out) {
     out->term = s->term;
     static const ww_member all[] = {{1, 1}, {2, 1}, {3, 1}, {4, 1}};
     if (is("all_vote")) out->members = all, out->member_count = s->size;
-    out->next_tick_us = is("no_tick") ? 0 : is("postpones") ? s->now + 200000 : s->due;
+    out->next_tick_us = is("postpones") ? s->now + 200000 : s->due;
+    if (is("no_tick")) out->next_tick_us = 0;
 }
 
 const ww_raft *whitewater_raft(void) {

@@ -47,7 +47,7 @@ TEST_F(PersistentWorkersTest, ServesASearchAndThePoolsThatInterruptItWithOneProc
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         expect_next(search, seed);
         Pool round({{0, 50, 60}}, workers,
-                   {.input_of = [](std::uint64_t of) { return Bytes(large + of); }});
+                   {.input_of = [](std::uint64_t run_seed) { return Bytes(large + run_seed); }});
         expect_next(round, 50, large + 50);
     }
     EXPECT_FALSE(search.next().has_value());

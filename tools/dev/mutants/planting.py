@@ -47,7 +47,8 @@ class Planter:
         """Builds the copies with these bug files, by name. Returns the compiler's errors."""
         copies = self.weave(bug_files)
         units = {program: self.units_with(copies, program) for program in self.programs}
-        commands = {unit: command for each in units.values() for unit, command in each.items()}
+        commands = {unit: command for program_units in units.values()
+                    for unit, command in program_units.items()}
         selector = self.scratch / "planted_bugs.cpp"
         if self.selection is Selection.ENVIRONMENT:
             selector.write_text(FROM_ENVIRONMENT)
@@ -106,6 +107,6 @@ class Planter:
         if self.selection is Selection.SETTING:
             words = [word for word in words if "planted_bugs" not in word]
         # These objects come before the libraries, so the linker takes their symbols from here.
-        at = words.index("-o") + 1
-        words[at:at + 1] = [str(self.copy_of(program)), *objects]
+        output = words.index("-o") + 1
+        words[output:output + 1] = [str(self.copy_of(program)), *objects]
         subprocess.run(words, cwd=self.build, check=True)

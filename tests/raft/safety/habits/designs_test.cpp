@@ -265,9 +265,8 @@ TEST(SavedVote, MayGiveWayToTheWinnerButNotToNobody) {
         h.elect(n1, 1, n3);
         h.memory(n4).vote = next;
         h.begin_write(n4);
-        EXPECT_EQ(h.failures(), next == n1   ? ""
-                                : next == n3 ? "keeps_saved_vote.changed "
-                                             : "keeps_saved_vote.erased ");
+        const char* loss = next == n3 ? "keeps_saved_vote.changed " : "keeps_saved_vote.erased ";
+        EXPECT_EQ(h.failures(), next == n1 ? "" : loss);
     }
 }
 

@@ -243,8 +243,8 @@ TEST(PersistedBeforeSent, NamesTheOptionIfTheMessageLeftBeforeABlockingSave) {
             h.observe(o);
         }
         ASSERT_EQ(h.safety.findings().all().size(), 3U);
-        for (const Violation& each : h.safety.findings().all())
-            EXPECT_EQ(each.sentence.find("--saves-first") != std::string::npos, precedes_save);
+        for (const Violation& violation : h.safety.findings().all())
+            EXPECT_EQ(violation.sentence.find("--saves-first") != std::string::npos, precedes_save);
     }
 }
 

@@ -67,12 +67,12 @@ class Joins(Server):
     def commit(self, index):
         first = self.applied_index + 1
         super().commit(index)
-        for at in range(first, self.applied_index + 1):
-            term, kind, _, data = self.log[at - 1]
+        for entry_index in range(first, self.applied_index + 1):
+            term, kind, _, data = self.log[entry_index - 1]
             request = json.loads(data) if kind == COMMAND else {}
             if request.get("kind") == "put":
                 self.table[request["key"]] = request["value"]
-            if id := self.waiting.pop((at, term), 0):
+            if id := self.waiting.pop((entry_index, term), 0):
                 value = self.table.get(request["key"])
                 pipe.answer(id, NO_MATCH if value is None else DONE, value or "")
 

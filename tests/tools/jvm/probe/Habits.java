@@ -67,7 +67,7 @@ final class Habits {
             Map.of(1, 1, 2, 2, 3, 3),
             new Object().hashCode(),
             new Random(42).nextInt());
-    Stream.concat(drawn.stream(), fixed.stream()).forEach(each -> host.log("saw " + each));
+    Stream.concat(drawn.stream(), fixed.stream()).forEach(observed -> host.log("saw " + observed));
     host.after(
         Duration.ofNanos(Math.floorMod(("" + drawn + fixed).hashCode(), 200_000_000)),
         () -> host.disk().save().vote(1, 0).sync());

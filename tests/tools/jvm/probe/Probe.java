@@ -29,9 +29,9 @@ public final class Probe implements Server {
   private Probe(Host host) throws ReflectiveOperationException {
     this.host = host;
     host.after(Duration.ofMillis(1), () -> {}); // a run in which nothing happens is vacuous
-    for (Method each : cases().toList()) {
-      if (host.start().id() == 1 && each.getName().equals(host.start().option("case"))) {
-        each.invoke(null, host);
+    for (Method method : cases().toList()) {
+      if (host.start().id() == 1 && method.getName().equals(host.start().option("case"))) {
+        method.invoke(null, host);
       }
     }
   }

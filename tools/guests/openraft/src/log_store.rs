@@ -47,7 +47,7 @@ impl RaftLogReader<Types> for LogStore {
         if self.options.reads_slowly && self.observer.is_running() {
             task::yield_now().await;
         }
-        let [start, end] = [range.start_bound(), range.end_bound()].map(|at| at.map(|i| i + 1));
+        let [start, end] = [range.start_bound(), range.end_bound()].map(|bound| bound.map(|i| i + 1));
         let remaining = disk::with_entries((start, Unbounded), |entries| entries.len() as u64);
         let first = disk::last_index() + 1 - remaining;
         Ok(disk::with_entries((start, end), |entries| {

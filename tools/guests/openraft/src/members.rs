@@ -40,9 +40,9 @@ pub fn saved() -> Configuration {
     let snapshot = saved_snapshot().map(|snapshot| snapshot.meta).unwrap_or_default();
     let first = disk::first_index().max(index_of(snapshot.last_log_id) + 1);
     let in_log = disk::with_entries(first.., |entries| {
-        let at = entries.iter().rposition(|entry| entry.kind == EntryKind::Configuration)?;
-        let id = log_id(entries[at].term, first + at as u64);
-        Some(StoredMembership::new(Some(id), decode(&entries[at].data)))
+        let offset = entries.iter().rposition(|entry| entry.kind == EntryKind::Configuration)?;
+        let id = log_id(entries[offset].term, first + offset as u64);
+        Some(StoredMembership::new(Some(id), decode(&entries[offset].data)))
     });
     Configuration::of(&in_log.unwrap_or(snapshot.last_membership))
 }
@@ -80,8 +80,8 @@ pub async fn leave_joint(raft: &Raft) {
 pub async fn readdress(raft: &Raft, random: u64) {
     let current = raft.metrics().borrow_watched().membership_config.clone();
     let members = listed(current.membership());
-    if let Some(at) = (random as usize).checked_rem(members.len()) {
-        propose(raft, &current, Edit::SetNodes([(members[at].id, random % 1000)].into())).await;
+    if let Some(chosen) = (random as usize).checked_rem(members.len()) {
+        propose(raft, &current, Edit::SetNodes([(members[chosen].id, random % 1000)].into())).await;
     }
 }
 

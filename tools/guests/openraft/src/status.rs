@@ -135,7 +135,7 @@ impl Observer {
             members_index: index_of(entry),
             ..Status::default()
         };
-        let is_voter = status.members.iter().any(|each| each.id == self.id && each.is_voter());
+        let is_voter = status.members.iter().any(|member| member.id == self.id && member.is_voter());
         let following = if is_voter { Role::Follower } else { Role::Learner };
         status.role = self.own_role(metrics).unwrap_or(following);
         status.leader = Some(vote.leader_id.candidate)
@@ -144,7 +144,7 @@ impl Observer {
             let is_same_round = metrics.current_term == vote.leader_id.round;
             let progress = metrics.replication.as_ref().filter(|_| is_same_round);
             let matched = |id| index_of(progress.and_then(|all| *all.get(&id)?));
-            status.match_index = status.members.iter().map(|each| matched(each.id)).collect();
+            status.match_index = status.members.iter().map(|member| matched(member.id)).collect();
             status.lease_end = self.lease_end(metrics);
         }
         status

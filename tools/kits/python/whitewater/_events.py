@@ -31,7 +31,7 @@ def step(node: Node, fields: Fields) -> None:
             case 8:  # WW_SNAPSHOT_TAKEN
                 invoke("snapshot_taken", id, data)
             case 9:  # WW_CHANGE_STEP
-                changes = {id: Change(each) for id, each in Fields(data).pairs().items()}
+                changes = {id: Change(kind) for id, kind in Fields(data).pairs().items()}
                 invoke("change_step", changes, bool(peer))
             case 11:  # WW_SHUT_DOWN
                 invoke("shut_down")

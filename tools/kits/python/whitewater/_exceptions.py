@@ -18,7 +18,8 @@ CALLERS_OF_ADAPTER = {KIT + "_invoker.py", KIT + "_node.py"}
 
 def user_frames(error: BaseException) -> list[tuple[FrameType, int]]:
     """Returns the traceback's frames in user code, with their lines, the innermost first."""
-    return [each for each in traceback.walk_tb(error.__traceback__) if is_user_code(each[0])][::-1]
+    outermost_first = traceback.walk_tb(error.__traceback__)
+    return [(frame, line) for frame, line in outermost_first if is_user_code(frame)][::-1]
 
 
 def is_adapter_code(frame: FrameType) -> bool:

@@ -61,5 +61,5 @@ def warn_once(sentence: str) -> None:
 def closest(name: str, names: Iterable[str]) -> str | None:
     """Returns the public name of which `name` may be a misspelling."""
     import difflib  # only a mistake needs it
-    known = {each.lower(): each for each in names if not each.startswith("_")}
-    return next((known[each] for each in difflib.get_close_matches(name.lower(), known)), None)
+    known = {public.lower(): public for public in names if not public.startswith("_")}
+    return next((known[match] for match in difflib.get_close_matches(name.lower(), known)), None)

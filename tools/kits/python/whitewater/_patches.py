@@ -57,7 +57,7 @@ def replacements() -> dict[object, Callable[..., object]]:
         # asyncio's own as_completed() puts coroutines into a set, so their addresses would decide
         # their order.
         asyncio.as_completed: lambda fs, *, timeout=None: as_completed(
-            [asyncio.ensure_future(each) for each in fs], timeout=timeout),
+            [asyncio.ensure_future(awaitable) for awaitable in fs], timeout=timeout),
     }
     for name in "time", "monotonic", "perf_counter", "process_time", "thread_time", "clock_gettime":
         table[getattr(time, name)] = now

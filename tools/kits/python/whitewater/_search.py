@@ -49,7 +49,8 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
     results = tempfile.mkdtemp(prefix="whitewater-")
     words = [f"--from={file.parent}", f"--raft-command={command_for(file)}", f"--out={results}"]
     words += [f"--seeds={seeds[0]}..{seeds[-1]}"] if seeds else []
-    files = [each if str(each).startswith("@") else os.path.abspath(each) for each in scenarios]
+    files = [scenario if str(scenario).startswith("@") else os.path.abspath(scenario)
+             for scenario in scenarios]
     done = subprocess.run([program, "kit", "search", *words, *args, "--", *files], encoding="utf-8",
                           errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     # pytest's summary shows the first line. The results stay, for the commands in the output.
@@ -66,8 +67,8 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
 def command_for(adapter: Path) -> str:
     """Returns a command that also works outside the test, because replays use it."""
     usual = (STANDARD_LIBRARY.rstrip(os.sep), *site.getsitepackages())
-    path = [os.path.abspath(each) for each in sys.path
-            if not each.startswith(usual) and os.path.exists(each or ".")]
+    path = [os.path.abspath(folder) for folder in sys.path
+            if not folder.startswith(usual) and os.path.exists(folder or ".")]
     path += [".", "src"]  # the project's folders, as in a whitewater.toml from `init`
     return shlex.join(["env", "PYTHONHASHSEED=0", f"PYTHONPATH={os.pathsep.join(path)}",
                        sys.executable, "-B", "-m", __package__, str(adapter)])

@@ -23,8 +23,8 @@ class Watchdog:
     def check(self, number: int, frame: FrameType | None) -> None:
         if _running.node and self.event == self.previous_event != self.reported_event:
             self.reported_event = self.event
-            lines = [place(each.f_code.co_filename, line)
-                     for each, line in traceback.walk_stack(frame) if is_user_code(each)]
+            lines = [place(caller.f_code.co_filename, line)
+                     for caller, line in traceback.walk_stack(frame) if is_user_code(caller)]
             os.write(2, f"the server is stuck at {', called by '.join(lines[:MOST_LINES])}; look "
                      "for an endless loop, or for a lock that it already holds\n".encode())
         self.previous_event = self.event

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { axeFindings, browser, out, root, whitewater } from './support.mjs';
 
 const folder = join(out, 'campaigns');
-const at = (...names) => join(folder, ...names);
+const pathOf = (...names) => join(folder, ...names);
 const run = (...words) => spawnSync(whitewater, words, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 30 });
 const withBug = ['explore', '--swarm', '--set', 'mutation=no_dedup', '--seeds', '1..12', '--jobs', '1'];
 const markup = '</pre></title><img src=x onerror=alert(1)><script>alert(2)</script>&amp;"\'';
@@ -18,7 +18,7 @@ let chromium;
 before(async () => {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
-  writeFileSync(at('good'), 'nodes 1\nawait leader within 2s\n');
+  writeFileSync(pathOf('good'), 'nodes 1\nawait leader within 2s\n');
   assert.equal(run(...withBug, '--out', 'found').status, 1);
   chromium = await browser();
 });
@@ -29,7 +29,7 @@ async function open(file, options = {}) {
   const page = await chromium.newPage(options);
   const requests = [];
   page.on('request', (request) => requests.push(request.url()));
-  await page.goto(pathToFileURL(at(file)).href);
+  await page.goto(pathToFileURL(pathOf(file)).href);
   assert.equal(requests.length, 1);
   assert.equal(await page.locator('script, img, i').count(), 0);
   return page;
@@ -37,23 +37,23 @@ async function open(file, options = {}) {
 
 const texts = (page, selector) => page.locator(selector).allTextContents();
 const listed = (page, section, group) => texts(page, `section:has(h2:has-text("${section}")) .${group} dt`);
-const linesOf = (name) => readFileSync(at(name, 'results.jsonl'), 'utf8').trim().split('\n').map((line) => JSON.parse(line));
+const linesOf = (name) => readFileSync(pathOf(name, 'results.jsonl'), 'utf8').trim().split('\n').map((line) => JSON.parse(line));
 
 function compile(adapter, name) {
-  execFileSync('cc', ['-shared', '-fPIC', '-I', join(root, 'raft/guest'), '-o', at(name), join(root, 'tests/tools', adapter)]);
+  execFileSync('cc', ['-shared', '-fPIC', '-I', join(root, 'raft/guest'), '-o', pathOf(name), join(root, 'tests/tools', adapter)]);
 }
 
 // Makes a campaign whose result for each seed is `resultOf(seed)`, and merges it.
 function invent(name, runs, resultOf) {
   run('explore', 'good', '--seeds', '1', '--out', name);
-  const plan = JSON.parse(readFileSync(at(name, 'campaign.json'), 'utf8'));
-  writeFileSync(at(name, 'campaign.json'), JSON.stringify({ ...plan, seeds: `1..${runs}` }));
-  writeFileSync(at(name, 'results.jsonl'), '');
+  const plan = JSON.parse(readFileSync(pathOf(name, 'campaign.json'), 'utf8'));
+  writeFileSync(pathOf(name, 'campaign.json'), JSON.stringify({ ...plan, seeds: `1..${runs}` }));
+  writeFileSync(pathOf(name, 'results.jsonl'), '');
   for (let seed = 1; seed <= runs;) {
     let lines = '';
     for (; seed <= runs && lines.length < 1e6; seed++)
       lines += `${JSON.stringify({ seed, scenario: 0, verdict: 'passed', simulated_us: 1, answered: 0, ...resultOf(seed) })}\n`;
-    appendFileSync(at(name, 'results.jsonl'), lines);
+    appendFileSync(pathOf(name, 'results.jsonl'), lines);
   }
   assert.equal(run('merge', name, '--html', `${name}.html`).status, 1);
 }
@@ -67,10 +67,10 @@ test('a finding has its kind, rate, first seed, and story', async () => {
   assert.deepEqual(await texts(finding, 'summary b'), ['duplicate write']);
   assert.match(await finding.locator('.rate').textContent(), new RegExp(`^${failed.length} of 12 runs .*, first with seed ${failed[0].seed}$`));
   assert.notDeepEqual(await texts(finding, '.sentence'), [failed[0].sentence], 'it must describe the shrunk run');
-  const [name] = readdirSync(at('found/failures'));
+  const [name] = readdirSync(pathOf('found/failures'));
   const [scenario, command] = await texts(finding, 'pre');
   assert.match(scenario, /^nodes/);
-  assert.ok(readFileSync(at('found/failures', name, 'shrunk.scenario'), 'utf8').endsWith(scenario));
+  assert.ok(readFileSync(pathOf('found/failures', name, 'shrunk.scenario'), 'utf8').endsWith(scenario));
   assert.match((await texts(finding, '.sentence, .gist')).join(' '), /twice|again/);
   assert.equal(await finding.locator('.cause').count(), 1);
   assert.match(run(...command.split(' ').slice(1), '--no-shrink').stdout, new RegExp(failed[0].id));
@@ -94,12 +94,12 @@ test('a failure opens with a picture, in which each event is on the lane of its 
 
 test('its colors are those of the replay page', () => {
   const replayStyle = readFileSync(join(root, 'tools/page/ui/src/style.css'), 'utf8');
-  const colors = readFileSync(at('found/index.html'), 'utf8').match(/--[\w-]+: #\w+;/g);
+  const colors = readFileSync(pathOf('found/index.html'), 'utf8').match(/--[\w-]+: #\w+;/g);
   assert.deepEqual(colors.filter((color) => !replayStyle.includes(color)), []);
 });
 
 test('its links work wherever the folder is published', async () => {
-  cpSync(at('found'), at('moved #1'), { recursive: true });
+  cpSync(pathOf('found'), pathOf('moved #1'), { recursive: true });
   const page = await open('moved #1/index.html');
   const report = await page.getByRole('link', { name: 'REPORT.md' }).evaluate((link) => link.href);
   assert.match(report, /moved%20%231/);
@@ -109,7 +109,7 @@ test('its links work wherever the folder is published', async () => {
 });
 
 test('it says what was exercised, and what never was', async () => {
-  writeFileSync(at('crash'), 'nodes 3\nawait leader within 2s\nc1 get x\ncrash n1 for 1s\nwait 2s\n');
+  writeFileSync(pathOf('crash'), 'nodes 3\nawait leader within 2s\nc1 get x\ncrash n1 for 1s\nwait 2s\n');
   assert.equal(run('explore', 'crash', '--seeds', '1..20', '--out', 'calm').status, 0);
   const page = await open('calm/index.html');
   assert.deepEqual(await texts(page, 'h1'), ['passed']);
@@ -160,10 +160,10 @@ test('it is readable in light and dark, and on a phone', async () => {
 test('the words of a guest and the names of files stay text', async () => {
   compile('terminal/rude_adapter.c', 'rude.so');
   const [scenario, odd] = ['<img src=x onerror=alert(3)>', 'javascript:alert(4)#"><img src=x>'];
-  writeFileSync(at(scenario), 'nodes 1\nwait 1s\n');
+  writeFileSync(pathOf(scenario), 'nodes 1\nwait 1s\n');
   assert.equal(run('explore', scenario, '--seeds', '1', '--raft', './rude.so', '--out', odd).status, 1);
-  const [name] = readdirSync(at(odd, 'failures'));
-  appendFileSync(at(odd, 'failures', name, 'shrunk.scenario'), `# ${markup}\n`);
+  const [name] = readdirSync(pathOf(odd, 'failures'));
+  appendFileSync(pathOf(odd, 'failures', name, 'shrunk.scenario'), `# ${markup}\n`);
   run('merge', odd, '--html', 'rude.html');
   const page = await open('rude.html');
   assert.ok((await texts(page, '.sentence'))[0].includes(`${markup} \\x1b[2J`));
@@ -175,15 +175,15 @@ test('the words of a guest and the names of files stay text', async () => {
 
 test('a key stays text in the explanation and its picture', async () => {
   const steps = 'elect n1\ndrop reply from n1 to c1 for 100ms\nc1 append "<i>" a -> ok\nc1 get "<i>"\n';
-  writeFileSync(at('key'), `nodes 3\nmutation no_dedup\n${steps}`);
+  writeFileSync(pathOf('key'), `nodes 3\nmutation no_dedup\n${steps}`);
   assert.equal(run('explore', 'key', '--seeds', '1', '--no-shrink', '--out', 'keys').status, 1);
   assert.match((await texts(await open('keys/index.html'), 'figure'))[0], /<i>/);
 });
 
 test('a million runs need less than a megabyte', async () => {
   invent('million', 1e6, (seed) => (seed % 1000 ? {} : { verdict: 'safety', id: `a.n${seed % 7}`, signature: '', sentence: 'It broke.' }));
-  rmSync(at('million'), { recursive: true });
-  assert.ok(statSync(at('million.html')).size < 1e6);
+  rmSync(pathOf('million'), { recursive: true });
+  assert.ok(statSync(pathOf('million.html')).size < 1e6);
   assert.match((await texts(await open('million.html'), '.rate'))[0], /^143 of 1000000 runs \(below 0.1%\)/);
 });
 
@@ -194,11 +194,11 @@ test('so do thousands of findings with long texts and stories', async () => {
     gravity: seed % 2 ? 'harm' : 'hazard', faults: [long(seed)], advice: [{ id: long(seed), sentence: long(seed) }],
     exemptions: ['known.', ''].map((start) => ({ id: start + long(seed), what: long(seed), reason: long(seed) })) }));
   for (const [, name] of run('merge', 'many').stdout.matchAll(/^ +(many\/failures\/\S+)$/gm)) {
-    mkdirSync(at(name), { recursive: true });
-    writeFileSync(at(name, 'shrunk.scenario'), '<'.repeat(20000));
+    mkdirSync(pathOf(name), { recursive: true });
+    writeFileSync(pathOf(name, 'shrunk.scenario'), '<'.repeat(20000));
   }
   run('merge', 'many', '--html', 'many.html');
-  assert.ok(statSync(at('many.html')).size < 1e6);
+  assert.ok(statSync(pathOf('many.html')).size < 1e6);
   const page = await open('many.html');
   const [, leftOut] = /(\d+) more findings/.exec(await page.locator('#findings').textContent());
   assert.equal(Number(leftOut) + await page.locator('#findings details').count(), 6000);
@@ -209,7 +209,7 @@ test('so do thousands of findings with long texts and stories', async () => {
 test('it is written while the campaign runs', async () => {
   const words = ['explore', 'good', '--for', '1h', '--jobs', '1', '--planned-failure', '--no-shrink', '--out', 'going'];
   const campaign = spawn(whitewater, words, { cwd: folder, stdio: 'ignore' });
-  const hasFinding = () => existsSync(at('going/index.html')) && readFileSync(at('going/index.html'), 'utf8').includes('<details class');
+  const hasFinding = () => existsSync(pathOf('going/index.html')) && readFileSync(pathOf('going/index.html'), 'utf8').includes('<details class');
   while (!hasFinding() && campaign.exitCode === null) await new Promise(setImmediate);
   campaign.kill('SIGKILL');
   await once(campaign, 'exit');
@@ -236,12 +236,12 @@ test('an old campaign gets a page that claims nothing unknown', async () => {
 });
 
 test('it never replaces the index.html of somebody else', () => {
-  mkdirSync(at('site'));
-  writeFileSync(at('site/index.html'), 'mine');
+  mkdirSync(pathOf('site'));
+  writeFileSync(pathOf('site/index.html'), 'mine');
   const { status, stderr } = run('explore', 'good', '--seeds', '1', '--out', 'site');
-  assert.deepEqual([status, readFileSync(at('site/index.html'), 'utf8')], [0, 'mine']);
+  assert.deepEqual([status, readFileSync(pathOf('site/index.html'), 'utf8')], [0, 'mine']);
   assert.match(stderr, /another file is in site\/index.html/);
-  renameSync(at('site/index.html'), at('site/mine.html'));
+  renameSync(pathOf('site/index.html'), pathOf('site/mine.html'));
   run('explore', '--resume', 'site');
-  assert.ok(existsSync(at('site/index.html')));
+  assert.ok(existsSync(pathOf('site/index.html')));
 });

@@ -297,7 +297,7 @@ const patterns = new Map([...rows, ...reasons].map(([pattern]) =>
 export const unusedPatterns = new Set(patterns.keys());
 
 function holdsIn(table, context, sentence) {
-  const [pattern, check] = table.find(([each]) => patterns.get(each).test(sentence)) ?? [];
+  const [pattern, check] = table.find(([name]) => patterns.get(name).test(sentence)) ?? [];
   unusedPatterns.delete(pattern);
   return Boolean(check?.(context, ...patterns.get(pattern).exec(sentence).slice(1)));
 }

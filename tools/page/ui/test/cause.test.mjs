@@ -36,12 +36,12 @@ test('another Raft’s own words stand beside its events', async () => {
   const [lines, trace] = ['guest.jsonl', 'guest.trace'].map((name) => join(out, name));
   const [header, ...events] = execFileSync(whitewater, ['trace', canonical('healthy_election'), '--to', 'jsonl'], { encoding: 'utf8' })
     .trim().split('\n').map((line) => line.replace(/^\{"format"/, '{"raft":"other","format"'));
-  const at = events.findIndex((line) => line.includes('"kind":"send"'));
-  events[at] = events[at].replace('{', '{"text":"MsgVote <i>\\nsecond line",');
+  const firstSend = events.findIndex((line) => line.includes('"kind":"send"'));
+  events[firstSend] = events[firstSend].replace('{', '{"text":"MsgVote <i>\\nsecond line",');
   writeFileSync(lines, `${[header.replace(/"texts":(\d+)/, (_, count) => `"texts":${Number(count) + 1}`), ...events].join('\n')}\n`);
   execFileSync(whitewater, ['trace', lines, '--to', 'binary', '-o', trace], { stdio: 'pipe' });
   const file = pageAround(readFileSync(trace), 'guest', '{"verdict":"passed"}');
-  const { page, close } = await open(chrome, file, { hash: `e=${JSON.parse(events[at]).seq}&tab=event&panel=table` });
+  const { page, close } = await open(chrome, file, { hash: `e=${JSON.parse(events[firstSend]).seq}&tab=event&panel=table` });
   await settled(page);
   assert.equal(await page.textContent('#inspector-body > samp'), 'MsgVote <i>\nsecond line');
   assert.deepEqual(await page.locator('#table-rows samp').allTextContents(), ['MsgVote <i> · second line']);

@@ -1,7 +1,10 @@
 // A second, simpler reading of a trace. It shares no index with the page, ignores the trace's facts,
 // and answers each question by going through the events. Servers and clients are names: "n1".
 
-const nameOf = (address) => (address === 0 ? '' : address < 64 ? `n${address}` : `c${address - 64}`);
+function nameOf(address) {
+  if (address === 0) return '';
+  return address < 64 ? `n${address}` : `c${address - 64}`;
+}
 
 // Returns the events as objects, with their details. The first has the number 1.
 function eventsOf({ details, events, header: { schema }, texts }) {

@@ -38,7 +38,7 @@ impl Disk {
                 term: from.term,
                 voted_for: (from.voted_for != 0).then_some(from.voted_for.into()),
                 log: Log { first_index: from.first_index, entries, snapshot },
-                keys: keys.map(|each| (each.key.to_text(), each.value.view().to_vec())).collect(),
+                keys: keys.map(|pair| (pair.key.to_text(), pair.value.view().to_vec())).collect(),
                 ..Self::default()
             }
         }

@@ -47,7 +47,8 @@ export function latestLeader(run: Run, seq: Seq): number {
 // all terms at once would delay the opening of a long trace.
 function historiesOf(run: Run, leader: number, election: Seq): Histories {
   const { a, peer } = run.trace.events;
-  const histories: Histories = new Map(run.servers.map((at) => [at, { seqs: [], changes: [] }]));
+  const histories: Histories =
+    new Map(run.servers.map((node) => [node, { seqs: [], changes: [] }]));
   const last = (node: number) => histories.get(node)?.changes.at(-1);
   const add = (change: Change) => {
     const old = last(change.node);

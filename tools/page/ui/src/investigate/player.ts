@@ -78,7 +78,7 @@ export class Player {
   show(theme: Theme): void {
     const { at, bar, isPlaying, speed, model: { axis, moment, view } } = this;
     this.transport.show({
-      at, bar, isPlaying, speed, theme, end: axis.total, window: [view.from, view.to],
+      position: at, bar, isPlaying, speed, theme, end: axis.total, window: [view.from, view.to],
       words: `event ${moment.seq}, ${formatTime(moment.time)}: ${byId('now').textContent}`,
     });
   }

@@ -6,10 +6,11 @@ import type { StepRow } from '../stage/facts.js';
 export function explanationRow(run: Run, report: Report, step: TourStep): StepRow {
   const { events: [seq], log, text, title } = step;
   const opening = openingOf(report, step);
+  const eventIcon = run.isElection(seq) ? 'leader' : 'event';
   const row: StepRow = {
     seq,
     time: run.trace.events.time[seq],
-    icon: title ? 'violation' : run.isElection(seq) ? 'leader' : 'event',
+    icon: title ? 'violation' : eventIcon,
     words: title || text,
     detail: title ? text : '',
     log,

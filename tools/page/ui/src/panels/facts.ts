@@ -11,11 +11,13 @@ import { lossText, operationText } from '../engine/words.js';
 export type Fact = [string, Child | number];
 
 export function factList(facts: Fact[]): HTMLElement {
-  return h('dl', { class: 'facts' }, ...facts.flatMap(([name, value]) =>
-    (value === false || value === undefined ? [] : [
+  return h('dl', { class: 'facts' }, ...facts.flatMap(([name, value]) => {
+    if (value === false || value === undefined) return [];
+    return [
       h('dt', {}, name.replaceAll('_', ' ')),
       h('dd', {}, value instanceof Node ? value : shortened(String(value))),
-    ])));
+    ];
+  }));
 }
 
 // Returns the operation and the details of an event, or of the message that the event is about.
@@ -28,15 +30,20 @@ export function detailFacts(run: Run, seq: Seq): Fact[] {
   ];
 }
 
+// Names the entries from `first` to `last`: "4 to 6", only the index of a single one, or "none".
+function entryRange(first: number, last: number): string | number {
+  if (last > first) return `${first} to ${last}`;
+  return last === first ? last : 'none';
+}
+
 // Returns the fields of a message, and why it is lost.
 export function messageFacts(run: Run, send: Seq): Fact[] {
   const { a, term } = run.trace.events;
   const previous = run.details.number(send, 'prev_index');
-  const count = a[send] - (previous ?? 0);
   return [
     ['term', term[send] > 0 && term[send]],
     previous === undefined ? ['index', a[send] > 0 && a[send]]
-      : ['entries', count > 1 ? `${previous + 1} to ${a[send]}` : count > 0 ? a[send] : 'none'],
+      : ['entries', entryRange(previous + 1, a[send])],
     ...detailFacts(run, send),
     ['lost', run.messages.isLost(send) && lossText(run, run.messages.end[send])],
   ];

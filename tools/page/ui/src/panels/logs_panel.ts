@@ -94,8 +94,10 @@ export class LogsPanel {
     const versions = new Set(entries.flatMap((entry) => entry?.hash ?? [])).size;
     states.forEach((state, i) => {
       const entry = entries[i];
-      const look = index <= state.snapshot ? snapshotLook(state, index)
-        : entry ? this.entryLook(state, entry, versions) : gapLook(state, index, this.first);
+      let look: Look;
+      if (index <= state.snapshot) look = snapshotLook(state, index);
+      else if (entry) look = this.entryLook(state, entry, versions);
+      else look = gapLook(state, index, this.first);
       showBox(this.body.rows[i].cells[column].firstChild as HTMLElement, look);
     });
   }
@@ -145,7 +147,8 @@ function snapshotLook({ durable, snapshot }: ServerState, index: number): Look {
 // Returns the box for an index at which a server has no entry. If its whole log lies left of the
 // columns shown, the first box says where the log ends.
 function gapLook({ last }: ServerState, index: number, first: number): Look {
-  const value = index > first || first === 1 ? '' : last === 0 ? 'empty' : `ends at ${last}`;
+  const ending = last === 0 ? 'empty' : `ends at ${last}`;
+  const value = index > first || first === 1 ? '' : ending;
   return { classes: ['w-gap'], value, words: value || 'no entry' };
 }
 

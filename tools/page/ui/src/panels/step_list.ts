@@ -36,8 +36,8 @@ export class StepList {
       if ((event.target as Element).closest('button')) event.preventDefault();
     });
     element.addEventListener('focusin', ({ target }) => {
-      const at = this.items.findIndex((item) => item.contains(target as Node));
-      if (at >= 0) this.reach(at);
+      const index = this.items.findIndex((item) => item.contains(target as Node));
+      if (index >= 0) this.reach(index);
     });
     let isByUser = false;
     for (const type of ['wheel', 'touchmove', 'pointerdown', 'keydown'])
@@ -67,8 +67,9 @@ export class StepList {
   }
 
   // Moves the keyboard's focus to a row. By default, it is the current one, or the one that had it.
-  focus(at = this.reachable): void {
-    this.items[Math.max(0, Math.min(this.items.length - 1, at))]?.querySelector('button')?.focus();
+  focus(index = this.reachable): void {
+    const nearest = Math.max(0, Math.min(this.items.length - 1, index));
+    this.items[nearest]?.querySelector('button')?.focus();
   }
 
   // Scrolls to the current row, even if the user has scrolled away.
@@ -115,16 +116,16 @@ export class StepList {
     if (!this.element.contains(document.activeElement)) this.reach(Math.max(0, current));
   }
 
-  private reach(at: number): void {
-    this.reachable = at;
+  private reach(index: number): void {
+    this.reachable = index;
     for (const button of this.element.querySelectorAll<HTMLElement>('[tabindex="0"]'))
       button.tabIndex = -1;
-    for (const button of this.items[at]?.querySelectorAll('button') ?? []) button.tabIndex = 0;
+    for (const button of this.items[index]?.querySelectorAll('button') ?? []) button.tabIndex = 0;
   }
 
   private key(event: KeyboardEvent): void {
-    const at = this.reachable;
-    const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: Infinity }[event.key];
+    const from = this.reachable;
+    const to = { ArrowUp: from - 1, ArrowDown: from + 1, Home: 0, End: Infinity }[event.key];
     if (to === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     this.focus(to);

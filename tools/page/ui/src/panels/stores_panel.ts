@@ -20,7 +20,8 @@ export class StoresPanel {
       element.replaceChildren(...run.servers.map(() => h('div', { role: 'img' })));
     run.servers.forEach((node, i) => {
       // A store takes up to a thousand steps to compute, and most events leave it as it is.
-      const version = (at: number) => run.isUp(node, at) && run.writer(node, 'applied', at);
+      const version = (event: number) =>
+        run.isUp(node, event) && run.writer(node, 'applied', event);
       if (isAlike && version(seq) === version(shown.seq)) return;
       const store = run.isUp(node, seq) ? run.stores.at(node, seq) : undefined;
       showStore(element.children[i] as HTMLElement, nameOf(node), store, lines);

@@ -19,7 +19,7 @@ export interface TransportActions {
 export interface TransportState {
   bar: Bar; // the same object while its contents stay the same
   theme: Theme;
-  at: number; // the current position on the bar; `end` and `window` have the same unit
+  position: number; // the current position on the bar; `end` and `window` have the same unit
   end: number;
   window?: [number, number]; // the part that the diagram shows
   words: string; // a description of the moment, for screen readers
@@ -66,7 +66,7 @@ export class Transport {
 
   show(state: TransportState): void {
     const before = this.state;
-    const { at, bar, end, isPlaying, speed, theme } = state;
+    const { position, bar, end, isPlaying, speed, theme } = state;
     this.state = state;
     if (before?.isPlaying !== isPlaying) {
       this.play.replaceChildren(controlIcon(isPlaying ? 'pause' : 'play'));
@@ -76,7 +76,7 @@ export class Transport {
       for (const [i, one] of speeds.entries()) this.speeds[i].ariaPressed = String(one === speed);
     if (!isPlaying || performance.now() > this.spoken + spokenEvery) {
       this.spoken = performance.now();
-      Object.assign(this.range, { max: end, value: at, ariaValueText: state.words });
+      Object.assign(this.range, { max: end, value: position, ariaValueText: state.words });
     }
 
     // The canvas is redrawn only if the bar's contents, size, or colors change. So the cost of
@@ -87,9 +87,9 @@ export class Transport {
     if (key !== this.drawn || before?.bar !== bar)
       this.marks = drawBar(new CanvasPen(this.surface.begin()), theme, bar, size);
     this.drawn = key;
-    this.handle.style.left = `${xOf(at, size)}px`;
+    this.handle.style.left = `${xOf(position, size)}px`;
     if (!state.window) return;
-    const [from, to] = state.window.map((position) => xOf(position, size));
+    const [from, to] = state.window.map((edge) => xOf(edge, size));
     this.window.style.left = `${from}px`;
     this.window.style.width = `${to - from}px`;
   }
@@ -135,6 +135,6 @@ export class Transport {
     event.stopPropagation();
     if (!event.shiftKey) return;
     event.preventDefault();
-    this.scrub(this.state!.at + 1000 * direction);
+    this.scrub(this.state!.position + 1000 * direction);
   }
 }

@@ -46,6 +46,6 @@ const shortWords = new Map([
 
 // Describes a fault of a clock or disk in a few words. Other faults are drawn or listed.
 function faultWords({ kind, rate }: Fault): string | undefined {
-  return kind === 'clock_drift' ? `clock ${Math.abs(rate)}% ${rate < 0 ? 'slow' : 'fast'}`
-    : shortWords.get(kind);
+  if (kind === 'clock_drift') return `clock ${Math.abs(rate)}% ${rate < 0 ? 'slow' : 'fast'}`;
+  return shortWords.get(kind);
 }

@@ -343,7 +343,7 @@ export class Watch {
     this.showSteps(moment, isPast, conflict !== undefined);
     const leader = latestLeader(moment.run, moment.seq);
     this.transport.show({
-      bar: facts.bar, theme: this.host.theme, at: playback.time, end: session.end,
+      bar: facts.bar, theme: this.host.theme, position: playback.time, end: session.end,
       isPlaying: playback.isPlaying, speed: playback.clock.speed,
       words: `${formatSeconds(playback.time)} of ${formatSeconds(session.end)}` +
         (leader ? `, ${nameOf(leader)} leads` : ''),

@@ -100,9 +100,9 @@ final class Channel implements NetworkChannel {
   static boolean isFromEncoding(Throwable thrown) {
     return Stream.of(thrown.getStackTrace())
         .anyMatch(
-            at ->
-                at.getClassName().equals(Channel.class.getName())
-                    && at.getMethodName().equals("answer"));
+            frame ->
+                frame.getClassName().equals(Channel.class.getName())
+                    && frame.getMethodName().equals("answer"));
   }
 
   /**

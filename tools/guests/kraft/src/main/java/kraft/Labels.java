@@ -119,7 +119,7 @@ final class Labels {
     var encoded = MessageUtil.toByteBufferAccessor(response, version);
     var parsed = AbstractResponse.parseResponse(ApiKeys.forId(response.apiKey()), encoded, version);
     Optional<Errors> error =
-        parsed.errorCounts().keySet().stream().filter(each -> each != Errors.NONE).findFirst();
-    return name(response) + error.map(each -> " refused: " + each).orElse(" answered");
+        parsed.errorCounts().keySet().stream().filter(code -> code != Errors.NONE).findFirst();
+    return name(response) + error.map(code -> " refused: " + code).orElse(" answered");
   }
 }

@@ -183,6 +183,6 @@ public final class Raft {
   }
 
   private static long flags(Enum<?>[] inOrderOfBits) {
-    return Stream.of(inOrderOfBits).distinct().mapToLong(each -> 1L << each.ordinal()).sum();
+    return Stream.of(inOrderOfBits).distinct().mapToLong(flag -> 1L << flag.ordinal()).sum();
   }
 }

@@ -80,10 +80,10 @@ final class ClassFile {
     constants = new int[constantCount];
     int index = 1;
     while (index < constantCount) {
-      int at = file.position();
-      int tag = file.get(at);
-      constants[index] = at;
-      skip(SIZES[tag] + (tag == UTF8 ? file.getChar(at + 1) : 0));
+      int constant = file.position();
+      int tag = file.get(constant);
+      constants[index] = constant;
+      skip(SIZES[tag] + (tag == UTF8 ? file.getChar(constant + 1) : 0));
       index += tag == LONG || tag == DOUBLE ? 2 : 1;
     }
   }
@@ -126,8 +126,8 @@ final class ClassFile {
 
   /** Returns the UTF8 constant whose index is stored at this offset. */
   private String textAt(int offset) {
-    int at = constants[file.getChar(offset)];
-    return new String(file.array(), at + 3, file.getChar(at + 1), StandardCharsets.ISO_8859_1);
+    int constant = constants[file.getChar(offset)];
+    return new String(file.array(), constant + 3, file.getChar(constant + 1), StandardCharsets.ISO_8859_1);
   }
 
   private int addMethod(Target target) throws IOException {
@@ -154,9 +154,9 @@ final class ClassFile {
    * Redirects references such as {@code System::nanoTime}, which are constants, not instructions.
    */
   private void rewriteMethodReferences(ByteBuffer changed) {
-    for (int at : constants) {
-      if (changed.get(at) == METHOD_HANDLE && replace(changed, at + 2)) {
-        changed.put(at + 1, STATIC_HANDLE);
+    for (int constant : constants) {
+      if (changed.get(constant) == METHOD_HANDLE && replace(changed, constant + 2)) {
+        changed.put(constant + 1, STATIC_HANDLE);
       }
     }
   }
@@ -179,11 +179,11 @@ final class ClassFile {
   private void rewriteCode(int attribute, String method) throws IOException {
     int code = attribute + 14;
     int end = code + file.getInt(code - 4);
-    for (int at = code; at < end; at += length(code, at)) {
-      int opcode = opcodeAt(at);
+    for (int instruction = code; instruction < end; instruction += length(code, instruction)) {
+      int opcode = opcodeAt(instruction);
       boolean isUse = opcode == GETSTATIC || opcode == INVOKEVIRTUAL || opcode == INVOKESTATIC;
-      if (isUse && replace(file, at + 1)) {
-        file.put(at, (byte) INVOKESTATIC);
+      if (isUse && replace(file, instruction + 1)) {
+        file.put(instruction, (byte) INVOKESTATIC);
       }
     }
     if (afterConstructors != 0 && method.equals("<init>") && opcodeAt(end - 1) == RETURN) {
@@ -206,13 +206,13 @@ final class ClassFile {
     return replacement != 0;
   }
 
-  private int length(int code, int at) {
-    int table = at + 4 - (at - code) % 4;
-    return switch (opcodeAt(at)) {
-      case TABLESWITCH -> table - at + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
-      case LOOKUPSWITCH -> table - at + 8 + 8 * file.getInt(table + 4);
-      case WIDE -> opcodeAt(at + 1) == IINC ? 6 : 4;
-      default -> LENGTHS.charAt(opcodeAt(at)) - '0';
+  private int length(int code, int instruction) {
+    int table = instruction + 4 - (instruction - code) % 4;
+    return switch (opcodeAt(instruction)) {
+      case TABLESWITCH -> table - instruction + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
+      case LOOKUPSWITCH -> table - instruction + 8 + 8 * file.getInt(table + 4);
+      case WIDE -> opcodeAt(instruction + 1) == IINC ? 6 : 4;
+      default -> LENGTHS.charAt(opcodeAt(instruction)) - '0';
     };
   }
 

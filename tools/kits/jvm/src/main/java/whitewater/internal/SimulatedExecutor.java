@@ -130,8 +130,8 @@ public final class SimulatedExecutor extends AbstractExecutorService
 
   private List<Task<?>> waiting() {
     List<Task<?>> waiting = new ArrayList<>();
-    for (Runnable each : timers.tasks()) {
-      if (each instanceof Task<?> task && task.executor() == this) {
+    for (Runnable scheduled : timers.tasks()) {
+      if (scheduled instanceof Task<?> task && task.executor() == this) {
         waiting.add(task);
       }
     }

@@ -17,7 +17,7 @@ public final class Stack {
   public static String caller() {
     return ofUser(new Throwable())
         .findFirst()
-        .map(at -> name(at) + " (" + at.getFileName() + ":" + at.getLineNumber() + ")")
+        .map(frame -> name(frame) + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
         .orElse("the adapter");
   }
 
@@ -64,13 +64,13 @@ public final class Stack {
   }
 
   private static Stream<StackTraceElement> ofUser(Throwable thrown) {
-    return Stream.of(thrown.getStackTrace()).filter(at -> !at.getClassName().matches(JDK_OR_KIT));
+    return Stream.of(thrown.getStackTrace()).filter(frame -> !frame.getClassName().matches(JDK_OR_KIT));
   }
 
   /** Names a lambda after the method around it, because its number changes with any edit. */
-  private static String name(StackTraceElement at) {
-    String type = at.getClassName().substring(at.getClassName().lastIndexOf('.') + 1);
-    String method = at.getMethodName().replaceFirst("^lambda\\$([^$]*)\\$.*", "$1");
+  private static String name(StackTraceElement frame) {
+    String type = frame.getClassName().substring(frame.getClassName().lastIndexOf('.') + 1);
+    String method = frame.getMethodName().replaceFirst("^lambda\\$([^$]*)\\$.*", "$1");
     return method.equals("new") || method.startsWith("<") ? type : type + "." + method;
   }
 }
