@@ -29,7 +29,8 @@ std::string exemptions_of(const std::string& text) {
     const scenarios::RunResult result = run(scenario);
     EXPECT_EQ(alarm_of(scenario, result), "");
     std::string all;
-    for (const auto& exemption : result.exemptions) all += exemption.id + ": " + exemption.reason + "\n";
+    for (const auto& exemption : result.exemptions)
+        all += exemption.id + ": " + exemption.reason + "\n";
     return all;
 }
 

@@ -11,7 +11,8 @@ namespace {
 
 std::string exemption_ids(const RunResult& result) {
     std::string ids;
-    for (const Exemption& exemption : result.exemptions) ids += (ids.empty() ? "" : " ") + exemption.id;
+    for (const Exemption& exemption : result.exemptions)
+        ids += (ids.empty() ? "" : " ") + exemption.id;
     return ids;
 }
 

@@ -171,7 +171,8 @@ TEST(ExplainedCircumstances, AreRefutedIfOneFieldChanges) {
                 kinds.insert(claim.index());
                 const auto altered = std::visit([](const auto& c) { return changed(c); }, claim);
                 for (const kv::Claim& false_claim : altered)
-                    EXPECT_TRUE(checker.problem(false_claim).has_value()) << kv::words_of(false_claim);
+                    EXPECT_TRUE(checker.problem(false_claim).has_value())
+                        << kv::words_of(false_claim);
             }
         }
     }

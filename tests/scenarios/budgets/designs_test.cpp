@@ -65,8 +65,9 @@ class Story {
         wait(milliseconds(120));
         add(TraceKind::leased, 3);
         const auto all = all_budgets();
-        const auto row = std::find_if(all.begin(), all.end(),
-                                      [&](const Budget& candidate) { return candidate.name == budget; });
+        const auto row = std::find_if(all.begin(), all.end(), [&](const Budget& candidate) {
+            return candidate.name == budget;
+        });
         return meter.counts().at(static_cast<std::size_t>(row - all.begin())).cost;
     }
     std::uint64_t bad(std::string_view budget) { return cost(budget).needless; }

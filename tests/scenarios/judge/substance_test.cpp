@@ -58,7 +58,8 @@ TEST(Substance, NeedsEachFeatureThatWasAskedForToWorkOnce) {
          "unused_feature.membership unused_feature.joint_consensus "},
     };
     for (const auto& example : cases) {
-        EXPECT_EQ(lacks_of(tally_of(example.text, example.alteration)), example.lacks) << example.text;
+        EXPECT_EQ(lacks_of(tally_of(example.text, example.alteration)), example.lacks)
+            << example.text;
         EXPECT_EQ(lacks_of(tally_of(example.text, {})), "") << example.text;
     }
 }

@@ -25,7 +25,8 @@ FileNumber file_at(const std::string& path, const FileTree& files) {
 
 std::vector<std::string> split_at(const std::string& text, const std::string& separator) {
     std::vector<std::string> parts;
-    for (std::size_t begin = 0; begin < text.size(); begin += parts.back().size() + separator.size())
+    for (std::size_t begin = 0; begin < text.size();
+         begin += parts.back().size() + separator.size())
         parts.push_back(text.substr(begin, text.find(separator, begin) - begin));
     return parts;
 }

@@ -50,7 +50,8 @@ TEST(RealFileSystems, LoseAsMuchAsTheModelUnlessTheTableSaysOtherwise) {
     for (const Case& experiment : read_cases()) {
         if (experiment.writes_back) continue;
         const std::string least = experiment.steps.least();
-        EXPECT_EQ(experiment.real.contains(least) ? "" : least, experiment.least) << experiment.name;
+        EXPECT_EQ(experiment.real.contains(least) ? "" : least, experiment.least)
+            << experiment.name;
     }
 }
 

@@ -71,9 +71,10 @@ std::string accidents() {
     const auto object = std::make_unique<int>();
     const int local = 0;
     std::string text = "early " + std::to_string(early_number) + ", ";
-    for (const auto observed : {reinterpret_cast<long>(object.get()), reinterpret_cast<long>(&local),
-                            long{std::random_device()()}, time(nullptr), long{getpid()},
-                            std::chrono::steady_clock::now().time_since_epoch().count()})
+    for (const auto observed :
+         {reinterpret_cast<long>(object.get()), reinterpret_cast<long>(&local),
+          long{std::random_device()()}, time(nullptr), long{getpid()},
+          std::chrono::steady_clock::now().time_since_epoch().count()})
         text += std::to_string(observed) + " ";
     std::string folder = "folder-XXXXXX";  // the C library draws these letters from its own clock
     rmdir(mkdtemp(folder.data()));         // or the next run would need another name

@@ -28,8 +28,8 @@ TEST(CrashOfAnAdapter, HasItsReasonInTheIdAndIsStillKnownByItsOldNames) {
         EXPECT_HAS(result.out, "  id: " + crash.id + "\n");
         crash.old.push_back(crash.id);
         for (const std::string& word : crash.old)
-            EXPECT_NE(with_hostile(crash.how, run_command, {short_scenario(), "--known", word}).code,
-                      1)
+            EXPECT_NE(
+                with_hostile(crash.how, run_command, {short_scenario(), "--known", word}).code, 1)
                 << word;
     }
     const std::vector<std::string> other = {short_scenario(), "--known", cases[0].id};

@@ -52,7 +52,8 @@ class NamedLibrary : public ::testing::Test {
     void write(const std::string& name, const std::string& text) const {
         write_bytes(adapter + "/" + name, as_bytes(text));
     }
-    CommandResult with(int (*command)(const std::vector<std::string>&), std::vector<std::string> words) const {
+    CommandResult with(int (*command)(const std::vector<std::string>&),
+                       std::vector<std::string> words) const {
         words.insert(words.end(), {short_scenario(), "--raft", adapter});
         return result_of(command, words);
     }

@@ -86,7 +86,8 @@ TEST(SavesFirst, CannotChangeWithinACampaign) {
     for (const char* flag : {"--saves-first", "--beyond-needs"}) {
         const std::string folder = temporary_file("campaign");
         std::filesystem::remove_all(folder);
-        std::vector<std::string> words = {short_scenario(), "--seeds", "1", "--no-shrink", "--resume", folder, flag};
+        std::vector<std::string> words = {short_scenario(), "--seeds", "1", "--no-shrink",
+                                          "--resume",       folder,    flag};
         EXPECT_EQ(with_hostile("options", explore_command, words).code, 4);
         words.pop_back();
         const CommandResult without = with_hostile("options", explore_command, words);
@@ -96,13 +97,15 @@ TEST(SavesFirst, CannotChangeWithinACampaign) {
 }
 
 TEST(SavesFirst, IsRestoredFromTracesAndFolders) {
-    const std::vector<std::string> flags = {"--saves-first", "--beyond-needs", "--raft-option", "storage=async"};
+    const std::vector<std::string> flags = {"--saves-first", "--beyond-needs", "--raft-option",
+                                            "storage=async"};
     const std::string folder = temporary_file("campaign");
     std::filesystem::remove_all(folder);
     std::vector<std::string> words = flags;
     words.insert(words.end(), {short_scenario(), "--seeds", "1", "--no-shrink", "--out", folder});
     with_hostile("options", explore_command, words);
-    std::vector<std::string> saved = {std::filesystem::directory_iterator(folder + "/failures")->path()};
+    std::vector<std::string> saved = {
+        std::filesystem::directory_iterator(folder + "/failures")->path()};
     for (const char* ending : {"trace", "jsonl"}) {
         words = flags;
         words.insert(words.end(), {"--trace", saved.emplace_back(temporary_file(ending))});

@@ -4,7 +4,8 @@
 namespace whitewater::tools::starts_test {
 namespace {
 
-std::size_t starts_of(int (*command)(const std::vector<std::string>&), std::vector<std::string> words, int code) {
+std::size_t starts_of(int (*command)(const std::vector<std::string>&),
+                      std::vector<std::string> words, int code) {
     const std::string log = file_of("starts", "");
     const std::string raft = testing::project_file("tools/guests/python/raft.py");
     words.insert(words.end(),

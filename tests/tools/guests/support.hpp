@@ -16,7 +16,8 @@ inline std::string short_scenario(const std::string& setup = "") {
 }
 
 // `how` is a way in which tests/raft/guest/hostile goes wrong.
-inline CommandResult with_hostile(const char* how, int (*command)(const std::vector<std::string>&), std::vector<std::string> words) {
+inline CommandResult with_hostile(const char* how, int (*command)(const std::vector<std::string>&),
+                                  std::vector<std::string> words) {
     ::setenv("HOSTILE", how, 1);
     words.insert(words.end(), {"--raft", hostile_adapter()});
     CommandResult result = result_of(command, words);
@@ -53,7 +54,8 @@ def read():
 }
 
 // Runs one seed with a program that executes `statements` when its first server starts.
-inline CommandResult with_program(const std::string& statements, std::vector<std::string> words = {}) {
+inline CommandResult with_program(const std::string& statements,
+                                  std::vector<std::string> words = {}) {
     const std::string program =
         python_program("read()\nwrite('H', 1, 'mine')\nread()\n" + statements);
     words.insert(words.end(), {short_scenario(), "--raft-command", program});

@@ -77,7 +77,8 @@ TEST(SavedHistory, MayBeInAFolder) {
 }
 
 // Checks a folder with a good history in h-9.edn, and this file.
-CommandResult folder_with(const std::string& name, const std::string& text, std::vector<std::string> options = {}) {
+CommandResult folder_with(const std::string& name, const std::string& text,
+                          std::vector<std::string> options = {}) {
     const fs::path folder = temporary_file("folder");
     fs::remove_all(folder);
     fs::create_directories((folder / name).parent_path());

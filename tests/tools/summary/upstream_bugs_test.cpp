@@ -44,7 +44,8 @@ TEST(UpstreamBugs, WithOneIdAreToldApartByTheirNeeds) {
 TEST(UpstreamBugs, AreNotNamedForAnEqualIdAlone) {
     EXPECT_EQ(titles_for(stored_failure("2/failures/stale-read", "durability.at_election")),
               std::vector<std::string>());
-    EXPECT_EQ(titles_for(stored_failure("never-saved", "durability.at_election")), std::vector<std::string>());
+    EXPECT_EQ(titles_for(stored_failure("never-saved", "durability.at_election")),
+              std::vector<std::string>());
 }
 
 TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
@@ -78,8 +79,8 @@ TEST(UpstreamBugs, NeedOnlyIngredientsThatExist) {
     for (const ScenarioFile& file : files.value()) {
         const std::string needs = field_of_comment(read_scenario_text(file).value(), "Needs");
         if (needs.empty()) continue;
-        const std::vector<std::string> names(std::sregex_token_iterator(needs.begin(), needs.end(), separator, -1),
-                          {});
+        const std::vector<std::string> names(
+            std::sregex_token_iterator(needs.begin(), needs.end(), separator, -1), {});
         for (const std::string& name : names)
             EXPECT_TRUE(name.starts_with("option ") || name.starts_with("do ") ||
                         !scenarios::main_ingredient_phrases({name}).empty())
