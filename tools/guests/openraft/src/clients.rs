@@ -7,9 +7,9 @@ use openraft::errors::{ClientWriteError, RaftError};
 use openraft::raft::linearizable_read::Linearizer;
 use whitewater::{RequestId, task};
 
-use crate::Server;
 use crate::encoding::decode;
 use crate::messages::Request;
+use crate::server::Server;
 use crate::types::{Command, LogId, Types, index_of};
 
 /// A leader's answer to a follower's read: the first entry of its term, and its last committed

@@ -9,7 +9,6 @@ use openraft::raft::{
 };
 
 use crate::leader_id::{LeaderId, Term};
-use crate::messages::{Place, Request};
 use crate::types::{
     Address, Command, Entry, LogId, Membership, Payload, Snapshot, SnapshotMeta, StoredMembership,
     Types, Vote,
@@ -74,6 +73,8 @@ macro_rules! fields {
     };
 }
 
+pub(crate) use {fields, forms};
+
 fields!(Term: 0);
 fields!(Command: 0);
 fields!(LeaderId: round, candidate);
@@ -82,7 +83,6 @@ fields!(LogId: leader_id, index);
 fields!(Entry: log_id, payload);
 fields!(SnapshotMeta: last_log_id, last_membership);
 fields!(Snapshot: meta, snapshot);
-fields!(Place: stream, number);
 fields!(VoteRequest<Types>: vote, last_log_id, leadership_transfer_from);
 fields!(VoteResponse<Types>: vote, vote_granted, last_log_id);
 fields!(AppendEntriesRequest<Types>: vote, prev_log_id, entries, leader_commit);
@@ -104,14 +104,6 @@ forms!(<> AppendError<Types> {
 forms!(<> TransferLeaderError<Types> {
     0 [Self::VoteChanged { expected, actual }] expected actual,
     1 [Self::LogNotFlushed { expected, actual }] expected actual,
-});
-forms!(<> Request {
-    0 [Self::Vote(request)] request,
-    1 [Self::PreVote(request)] request,
-    2 [Self::Append(request, place)] request place,
-    3 [Self::Snapshot(vote, snapshot)] vote snapshot,
-    4 [Self::Transfer(request)] request,
-    5 [Self::Read],
 });
 
 // Each byte has seven bits of the number, the lowest first. Its eighth bit says that more follow.

@@ -3,6 +3,7 @@
 #![forbid(unsafe_code)]
 
 mod clients;
+mod configuration;
 mod encoding;
 mod leader_id;
 mod log_store;
@@ -12,12 +13,13 @@ mod messages;
 mod network;
 mod options;
 mod runtime;
+mod saved;
+mod server;
 mod service;
 mod status;
 mod types;
 
 use std::cell::RefCell;
-use std::collections::VecDeque;
 use std::rc::Rc;
 use std::time::Duration;
 
@@ -28,20 +30,13 @@ use whitewater::{Async, AsyncServer, Event, Obeys, Start, Status, Supports, task
 
 use encoding::{decode, encode};
 use log_store::LogStore;
-use machine::Machine;
+use machine::{Machine, Raft};
 use network::Network;
 use options::Options;
+use server::Server;
 use status::Observer;
-use types::Raft;
 
 whitewater::export!(Async<Server>);
-
-struct Server {
-    raft: Raft,
-    options: Options,
-    observer: Rc<Observer>,
-    streams: RefCell<VecDeque<service::Stream>>,
-}
 
 impl AsyncServer for Server {
     // `RESUMES_TERM` is missing on purpose: in this version, a restarted leader starts a new
@@ -74,7 +69,7 @@ impl AsyncServer for Server {
 
     async fn start(start: &Start) -> Self {
         leader_id::IS_STANDARD.set(start.option("leader-ids") == "standard");
-        let first_members = members::initial(&start.members);
+        let first_members = configuration::initial(&start.members);
         let is_new = disk::last_index() == 0 && first_members.get_node(&start.id).is_some();
         let initializes = start.option("bootstrap") == "initialize";
         if is_new && !initializes {
@@ -91,7 +86,7 @@ impl AsyncServer for Server {
             Machine::new(observer.clone()),
         );
         let raft = raft.await.unwrap_or_else(|error| panic!("{error}"));
-        observer.watch(&raft);
+        observer.watch(raft.metrics(), raft.data_metrics());
         if is_new && initializes {
             // `initialize` fails on a learner, and if another server has reached this one first.
             // Both are harmless, so the result is dropped.

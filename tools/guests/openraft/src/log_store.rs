@@ -10,8 +10,9 @@ use openraft::{LogState, RaftLogReader};
 use whitewater::disk::{self, EntryKind, Save};
 use whitewater::task;
 
-use crate::encoding::{Wire, decode, encode};
+use crate::encoding::{decode, encode};
 use crate::options::Options;
+use crate::saved::{saved_vote, value_of};
 use crate::status::Observer;
 use crate::types::{
     Command, Entry, LogId, Payload, Types, Vote, index_of, log_id, term_of, term_of_vote,
@@ -47,7 +48,9 @@ impl RaftLogReader<Types> for LogStore {
         if self.options.reads_slowly && self.observer.is_running() {
             task::yield_now().await;
         }
-        let [start, end] = [range.start_bound(), range.end_bound()].map(|bound| bound.map(|i| i + 1));
+        // Whitewater's indexes are one more than openraft's.
+        let start = range.start_bound().map(|index| index + 1);
+        let end = range.end_bound().map(|index| index + 1);
         let remaining = disk::with_entries((start, Unbounded), |entries| entries.len() as u64);
         let first = disk::last_index() + 1 - remaining;
         Ok(disk::with_entries((start, end), |entries| {
@@ -120,14 +123,6 @@ impl RaftLogStorage<Types> for LogStore {
     async fn purge(&mut self, last: LogId) -> io::Result<()> {
         self.finish(Save::new().compact(index_of(last)).key("purged", encode(&last)).begin()).await
     }
-}
-
-pub fn saved_vote() -> Option<Vote> {
-    value_of("vote")
-}
-
-fn value_of<T: Wire>(key: &str) -> Option<T> {
-    disk::key(key).map(|bytes| decode(&bytes))
 }
 
 fn stored(entry: Entry) -> disk::Entry {

@@ -9,11 +9,14 @@ use openraft::storage::{EntryResponder, RaftStateMachine};
 use whitewater::disk::{self, Save};
 use whitewater::task;
 
-use crate::encoding::{decode, encode};
+use crate::encoding::encode;
+use crate::saved::saved_snapshot;
 use crate::status::Observer;
 use crate::types::{
     LogId, Payload, Snapshot, SnapshotMeta, StoredMembership, Types, index_of, term_of,
 };
+
+pub type Raft = openraft::Raft<Types, Machine>;
 
 pub struct Machine {
     applied: SnapshotMeta,
@@ -101,10 +104,6 @@ impl RaftSnapshotBuilder<Types> for Builder {
         save.begin().await;
         Ok(self.0.clone())
     }
-}
-
-pub fn saved_snapshot() -> Option<Snapshot> {
-    disk::snapshot().map(|saved| Snapshot { meta: decode(&saved.metadata), snapshot: saved.state })
 }
 
 fn save_of(meta: &SnapshotMeta, state: &[u8]) -> Save {

@@ -1,51 +1,14 @@
-//! Translates configurations, and changes them.
+//! Proposes changes of the members.
 
 use openraft::async_runtime::WatchReceiver;
 use openraft::{ChangeMembers, Precondition};
-use whitewater::disk::{self, EntryKind};
-use whitewater::{Change, Member};
+use whitewater::Change;
 
-use crate::encoding::decode;
-use crate::machine::saved_snapshot;
-use crate::types::{Address, LogId, Membership, Raft, StoredMembership, index_of, log_id};
+use crate::configuration::listed;
+use crate::machine::Raft;
+use crate::types::{Address, StoredMembership};
 
 type Edit = ChangeMembers<u64, Address>;
-
-/// The members as a status lists them, and the entry that they are from.
-#[derive(Clone)]
-pub struct Configuration {
-    pub entry: Option<LogId>,
-    pub members: Vec<Member>,
-}
-
-impl Configuration {
-    pub fn of(stored: &StoredMembership) -> Self {
-        Self { entry: *stored.log_id(), members: listed(stored.membership()) }
-    }
-}
-
-pub fn initial(members: &[Member]) -> Membership {
-    let voters = members.iter().filter(|member| member.is_voter()).map(|member| member.id);
-    Membership::new_with_defaults(vec![voters.collect()], members.iter().map(|member| member.id))
-}
-
-fn listed(members: &Membership) -> Vec<Member> {
-    let sets = members.get_joint_config();
-    let is_in = |set: usize, id| sets.get(set).is_some_and(|voters| voters.contains(id));
-    members.nodes().map(|(id, _)| Member::joint(*id, is_in(0, id), is_in(1, id))).collect()
-}
-
-/// Returns the latest configuration on the disk.
-pub fn saved() -> Configuration {
-    let snapshot = saved_snapshot().map(|snapshot| snapshot.meta).unwrap_or_default();
-    let first = disk::first_index().max(index_of(snapshot.last_log_id) + 1);
-    let in_log = disk::with_entries(first.., |entries| {
-        let offset = entries.iter().rposition(|entry| entry.kind == EntryKind::Configuration)?;
-        let id = log_id(entries[offset].term, first + offset as u64);
-        Some(StoredMembership::new(Some(id), decode(&entries[offset].data)))
-    });
-    Configuration::of(&in_log.unwrap_or(snapshot.last_membership))
-}
 
 /// Proposes one step of a membership change. The library decides whether that needs a joint
 /// configuration.

@@ -8,7 +8,7 @@ use openraft::raft::{
 };
 use whitewater::{Message, MessageKind as Kind};
 
-use crate::encoding::{Wire, encode};
+use crate::encoding::{Wire, encode, fields, forms};
 use crate::types::{LogId, Snapshot, Types, Vote, index_of, term_of, term_of_vote};
 
 pub enum Request {
@@ -26,6 +26,16 @@ pub struct Place {
     pub stream: u64,
     pub number: u64,
 }
+
+fields!(Place: stream, number);
+forms!(<> Request {
+    0 [Self::Vote(request)] request,
+    1 [Self::PreVote(request)] request,
+    2 [Self::Append(request, place)] request place,
+    3 [Self::Snapshot(vote, snapshot)] vote snapshot,
+    4 [Self::Transfer(request)] request,
+    5 [Self::Read],
+});
 
 impl Request {
     pub fn message(&self, to: u64) -> Message {

@@ -6,30 +6,17 @@ use std::pin::pin;
 use std::rc::Rc;
 
 use futures_util::{StreamExt, stream};
-use openraft::raft::{AppendEntriesRequest, AppendError, AppendResult};
+use openraft::raft::{AppendError, AppendResult};
 use whitewater::sync::mpsc;
 use whitewater::{Message, MessageKind as Kind, Reply, task};
 
-use crate::Server;
 use crate::messages::{self, Place, Request};
 use crate::options::Options;
+use crate::server::{Append, Server, Stream};
 use crate::types::{Types, Vote};
 
 /// No message says that a stream has ended, so a server closes its oldest one beyond this number.
 const MOST_STREAMS: usize = 8;
-
-type Append = (AppendEntriesRequest<Types>, Reply);
-
-/// The receiving end of a pipeline, which restores the order of its requests, as TCP does.
-///
-/// openraft relies on that. If entry 6 overtook entry 5, the leader would hear first that the
-/// follower has entry 5, and then that it lacks it.
-pub struct Stream {
-    id: u64,
-    next: u64,
-    early: BTreeMap<u64, Append>,
-    ordered: mpsc::Sender<Append>,
-}
 
 impl Server {
     /// Passes a request to the library, and sends its reply. If the library has stopped, returns

@@ -16,17 +16,19 @@ use whitewater::disk::{self, Save, SaveId};
 use whitewater::sync::watch;
 use whitewater::{Role, Status};
 
-use crate::log_store;
-use crate::members::{self, Configuration};
+use crate::configuration::Configuration;
 use crate::messages::Request;
 use crate::runtime::Kit;
-use crate::types::{LogId, Metrics, Raft, Types, Vote, index_of, term_of, term_of_vote};
+use crate::saved::{saved_members, saved_vote};
+use crate::types::{LogId, Metrics, Types, Vote, index_of, term_of, term_of_vote};
+
+type Watched<T> = Kit<watch::Receiver<T>>;
 
 pub struct Observer {
     id: u64,
     lease: Option<Duration>,
-    metrics: OnceCell<Kit<watch::Receiver<Metrics>>>,
-    data: OnceCell<Kit<watch::Receiver<RaftDataMetrics<Types>>>>,
+    metrics: OnceCell<Watched<Metrics>>,
+    data: OnceCell<Watched<RaftDataMetrics<Types>>>,
     /// The vote that the library has saved last.
     vote: Cell<Vote>,
     /// True if `vote` was saved since the last restart. If it names this server, the server is then
@@ -50,19 +52,20 @@ impl Observer {
             lease,
             metrics: OnceCell::new(),
             data: OnceCell::new(),
-            vote: log_store::saved_vote().unwrap_or(Vote::new(0, id)).into(),
+            vote: saved_vote().unwrap_or(Vote::new(0, id)).into(),
             has_voted: false.into(),
             pre_voted_at: None.into(),
             transferred: None.into(),
             commit_index: 0.into(),
             applied_index: 0.into(),
-            saved_members: members::saved().into(),
+            saved_members: saved_members().into(),
         }
     }
 
-    pub fn watch(&self, raft: &Raft) {
-        self.metrics.get_or_init(|| raft.metrics());
-        self.data.get_or_init(|| raft.data_metrics());
+    /// Begins to follow the library's metrics. Call it once the library has started.
+    pub fn watch(&self, metrics: Watched<Metrics>, data: Watched<RaftDataMetrics<Types>>) {
+        self.metrics.get_or_init(|| metrics);
+        self.data.get_or_init(|| data);
     }
 
     /// Returns false while the library recovers its state from the disk.
@@ -84,7 +87,7 @@ impl Observer {
     pub fn saves_members(&self, save: Save) -> SaveId {
         whitewater::report(&self.status());
         let save = save.begin();
-        self.saved_members.replace(members::saved());
+        self.saved_members.replace(saved_members());
         save
     }
 
@@ -135,7 +138,8 @@ impl Observer {
             members_index: index_of(entry),
             ..Status::default()
         };
-        let is_voter = status.members.iter().any(|member| member.id == self.id && member.is_voter());
+        let is_voter =
+            status.members.iter().any(|member| member.id == self.id && member.is_voter());
         let following = if is_voter { Role::Follower } else { Role::Learner };
         status.role = self.own_role(metrics).unwrap_or(following);
         status.leader = Some(vote.leader_id.candidate)
@@ -143,7 +147,7 @@ impl Observer {
         if status.role == Role::Leader {
             let is_same_round = metrics.current_term == vote.leader_id.round;
             let progress = metrics.replication.as_ref().filter(|_| is_same_round);
-            let matched = |id| index_of(progress.and_then(|all| *all.get(&id)?));
+            let matched = |id| index_of(progress.and_then(|matches| *matches.get(&id)?));
             status.match_index = status.members.iter().map(|member| matched(member.id)).collect();
             status.lease_end = self.lease_end(metrics);
         }

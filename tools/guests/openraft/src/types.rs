@@ -15,7 +15,6 @@ openraft::declare_raft_types!(
         AsyncRuntime = crate::runtime::Runtime,
 );
 
-pub type Raft = openraft::Raft<Types, crate::machine::Machine>;
 pub type Metrics = openraft::RaftMetrics<Types>;
 pub type Vote = openraft::Vote<LeaderId>;
 pub type LogId = openraft::LogId<Term>;

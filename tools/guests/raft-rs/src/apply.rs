@@ -1,17 +1,10 @@
 //! The state machine, which may lag behind the commit index.
 
-use std::time::Instant;
-
 use raft::eraftpb::Entry;
 use whitewater::disk::EntryKind;
 
-use crate::{Adapter, store};
-
-/// Committed entries that wait for the state machine.
-pub struct Batch {
-    entries: Vec<Entry>,
-    pub due: Instant,
-}
+use crate::adapter::{Adapter, Batch};
+use crate::store;
 
 impl Adapter {
     pub fn apply_soon(&mut self, entries: Vec<Entry>) {

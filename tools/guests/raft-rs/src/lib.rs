@@ -6,7 +6,9 @@
 
 #![forbid(unsafe_code)]
 
+mod adapter;
 mod apply;
+mod configuration;
 mod logging;
 mod members;
 mod operations;
@@ -24,36 +26,12 @@ mod version;
 use std::collections::VecDeque;
 use std::time::Instant;
 
-use raft::{RawNode, Ready, StateRole};
-use whitewater::{Event, Member, Needs, Obeys, Raft, RequestId, Server, Start, Status, Supports};
+use raft::RawNode;
+use whitewater::{Event, Needs, Obeys, Raft, Server, Start, Status, Supports};
 
+use adapter::{Adapter, Deadlines, Ticks};
 use options::Settings;
 use store::Store;
-
-struct Adapter {
-    node: RawNode<Store>,
-    announced: promises::Announced,
-    settings: Settings,
-    now: Instant,
-    ticks: ticks::Ticks,
-    deadlines: transport::Deadlines,
-    /// The Ready whose save the adapter waits for, unless the option `ready` is `async`. The
-    /// library must get no input meanwhile.
-    unfinished: Option<Ready>,
-    /// The time until which the application does nothing, because of the operation `delay-ready`.
-    busy_until: Option<Instant>,
-    /// The events that have arrived while `unfinished` is being saved, or the application is busy.
-    mailbox: VecDeque<Event>,
-    writes: VecDeque<ready::Write>,
-    batches: VecDeque<apply::Batch>,
-    applied: u64,
-    members: Vec<Member>,
-    /// The ID of the latest read, while the library hasn't answered it.
-    open_read: Option<RequestId>,
-    group_commit_end: Option<Instant>,
-    /// The follower that gets no entries, and the time at which it gets them again.
-    paused: Option<(u64, Instant)>,
-}
 
 impl Server for Adapter {
     fn describe() -> Raft {
@@ -86,13 +64,13 @@ impl Server for Adapter {
         let node =
             RawNode::new(&config, store, &logging::logger()).expect("the settings are valid");
         let mut adapter = Self {
-            members: members::listed(&node.store().members),
+            members: configuration::listed(&node.store().members),
             announced: promises::Announced::new(&node),
             node,
             settings: Settings::new(start),
             now: Instant::now(),
-            ticks: ticks::Ticks::new(start),
-            deadlines: transport::Deadlines::default(),
+            ticks: Ticks::new(start),
+            deadlines: Deadlines::default(),
             unfinished: None,
             busy_until: None,
             mailbox: VecDeque::new(),
@@ -130,7 +108,7 @@ impl Server for Adapter {
             self.handle(event);
         }
         self.tick_if_due();
-        self.finish_fetches();
+        store::finish_fetches(&mut self.node, self.now);
         self.work();
         self.set_alarm();
     }
@@ -161,14 +139,6 @@ impl Adapter {
         if let Some(priority) = self.settings.priority.filter(|_| self.node.raft.term > 0) {
             self.node.set_priority(priority);
         }
-    }
-
-    fn leads(&self) -> bool {
-        self.node.raft.state == StateRole::Leader
-    }
-
-    fn leader(&self) -> Option<u64> {
-        Some(self.node.raft.leader_id).filter(|&id| id != raft::INVALID_ID)
     }
 }
 

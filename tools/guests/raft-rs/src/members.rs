@@ -2,9 +2,10 @@
 
 use protobuf::Message as _;
 use raft::prelude::*;
-use whitewater::{Change, Member, Server};
+use whitewater::Change;
 
-use crate::Adapter;
+use crate::adapter::Adapter;
+use crate::{configuration, status};
 
 impl Adapter {
     /// Proposes the planned changes as one entry. The library ignores them while another change is
@@ -42,7 +43,7 @@ impl Adapter {
     }
 
     pub fn apply_change(&mut self, entry: &Entry) {
-        whitewater::report(&self.status()); // so the checks judge this commit by the old members
+        whitewater::report(&status::of(self)); // so the checks judge this commit by the old members
         if self.rejects(entry) {
             return;
         }
@@ -53,7 +54,7 @@ impl Adapter {
         };
         match outcome.expect("the library has encoded it") {
             Ok(members) => {
-                self.members = listed(&members);
+                self.members = configuration::listed(&members);
                 self.node.mut_store().change_members(members, entry.index);
             }
             Err(error) => whitewater::fail(error),
@@ -72,23 +73,4 @@ fn single(change: &Change) -> ConfChangeSingle {
         Change::Remove(id) => (ConfChangeType::RemoveNode, id),
     };
     ConfChangeSingle { change_type, node_id, ..Default::default() }
-}
-
-/// Returns the first configuration, which needs no entry.
-pub fn initial(members: &[Member]) -> ConfState {
-    let ids = |votes| members.iter().filter(move |m| m.is_voter() == votes).map(|m| m.id);
-    ConfState::from((ids(true), ids(false)))
-}
-
-/// Returns the members for a status.
-pub fn listed(state: &ConfState) -> Vec<Member> {
-    let ConfState { voters, voters_outgoing, learners, .. } = state;
-    let mut ids = [&voters[..], voters_outgoing, learners].concat();
-    ids.sort_unstable();
-    ids.dedup();
-    let member = |id| match voters_outgoing[..] {
-        [] => Member::new(id, voters.contains(&id)),
-        _ => Member::joint(id, voters_outgoing.contains(&id), voters.contains(&id)),
-    };
-    ids.into_iter().map(member).collect()
 }

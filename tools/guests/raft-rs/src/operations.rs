@@ -1,7 +1,8 @@
 //! The calls that an application makes now and then. The swarm draws them, and a scenario can say
 //! `do request-snapshot on n2`.
 
-use crate::{Adapter, options};
+use crate::adapter::Adapter;
+use crate::options;
 
 /// An operation on a server. The second argument is a random number for its choices.
 type Operation = fn(&mut Adapter, u64);
@@ -27,7 +28,8 @@ pub fn names() -> Vec<&'static str> {
 
 impl Adapter {
     pub fn operate(&mut self, name: &str, random: u64) {
-        let (_, operation) = OPERATIONS.iter().find(|it| it.0 == name).expect("it is declared");
+        let (_, operation) =
+            OPERATIONS.iter().find(|(known, _)| *known == name).expect("it is declared");
         operation(self, random);
     }
 

@@ -6,7 +6,7 @@ use raft::eraftpb::ConfChangeTransition;
 use raft::{Config, NO_LIMIT};
 use whitewater::{Start, Switch};
 
-use crate::{ticks, version};
+use crate::version;
 
 /// The adapter's options. `ReadOnlyOption::LeaseBased` is missing, because the library calls it
 /// unsafe if a clock pauses.
@@ -104,15 +104,22 @@ pub fn priority(number: u64) -> i64 {
     (number % 3) as i64 - 1
 }
 
+const TICKS_PER_HEARTBEAT: usize = 5;
+
+/// Returns the time between two ticks of the library.
+pub fn tick_length(start: &Start) -> Duration {
+    start.heartbeat_interval / TICKS_PER_HEARTBEAT as u32
+}
+
 pub fn config(start: &Start, applied: u64) -> Config {
     let limit = |option| start.option(option).parse().unwrap_or(NO_LIMIT);
-    let ticks = |span: Duration| span.as_nanos().div_ceil(ticks::length(start).as_nanos()) as usize;
-    let election_tick = ticks(start.election_timeout_min).max(ticks::PER_HEARTBEAT + 1);
+    let ticks = |span: Duration| span.as_nanos().div_ceil(tick_length(start).as_nanos()) as usize;
+    let election_tick = ticks(start.election_timeout_min).max(TICKS_PER_HEARTBEAT + 1);
     Config {
         applied,
         election_tick,
         max_election_tick: ticks(start.election_timeout_max).max(election_tick + 1),
-        heartbeat_tick: ticks::PER_HEARTBEAT,
+        heartbeat_tick: TICKS_PER_HEARTBEAT,
         pre_vote: start.pre_vote,
         check_quorum: start.check_quorum,
         batch_append: start.option("batch-append") == "on",

@@ -6,7 +6,7 @@
 use raft::eraftpb::HardState;
 use raft::{RawNode, Ready, SoftState};
 
-use crate::{Adapter, Store};
+use crate::store::Store;
 
 /// Ends the run with a finding unless `is_kept`. The reason becomes the finding's ID.
 pub fn require(is_kept: bool, reason: &str) {
@@ -34,28 +34,24 @@ impl Announced {
             self.hard = hard.clone();
         }
     }
+
+    /// Checks that the Readies have told everything. Call it only if the library has no Ready.
+    pub fn check(&self, node: &RawNode<Store>) {
+        require(self.soft == node.raft.soft_state(), "no Ready has the latest SoftState");
+        require(self.hard == node.raft.hard_state(), "no Ready has the latest HardState");
+    }
 }
 
-impl Adapter {
-    /// Checks that the Readies have told everything. Call it only if the library has no Ready.
-    pub fn check_announced(&self) {
-        let raft = &self.node.raft;
-        require(self.announced.soft == raft.soft_state(), "no Ready has the latest SoftState");
-        require(self.announced.hard == raft.hard_state(), "no Ready has the latest HardState");
-    }
+/// Checks the library's applied index after a call that has worked it out. Otherwise, the next
+/// `advance_apply_to` would repair a wrong one.
+pub fn check_applied(node: &RawNode<Store>, applied: u64) {
+    require(node.status().applied == applied, "the applied index differs from what was applied");
+}
 
-    /// Checks the library's applied index after a call that has worked it out. Otherwise, the next
-    /// `advance_apply_to` would repair a wrong one.
-    pub fn check_applied(&self) {
-        let is_right = self.node.status().applied == self.applied;
-        require(is_right, "the applied index differs from what was applied");
-    }
-
-    /// Delivers a tick. If that returns false, an application may skip `has_ready`.
-    pub fn tick(&mut self) {
-        let outputs = |node: &RawNode<Store>| (node.raft.msgs.len(), node.raft.soft_state());
-        let before = outputs(&self.node);
-        let has_news = self.node.tick();
-        require(has_news || outputs(&self.node) == before, "a tick returns false but has news");
-    }
+/// Delivers a tick, and checks its result: after false, an application may skip `has_ready`.
+pub fn tick(node: &mut RawNode<Store>) {
+    let outputs = |node: &RawNode<Store>| (node.raft.msgs.len(), node.raft.soft_state());
+    let before = outputs(node);
+    let has_news = node.tick();
+    require(has_news || outputs(node) == before, "a tick returns false but has news");
 }

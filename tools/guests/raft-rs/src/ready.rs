@@ -1,19 +1,11 @@
 //! The loop that the library's documentation asks for: send, save, apply, advance.
 
 use raft::Ready;
-use raft::eraftpb::{Message, Snapshot};
 use whitewater::disk::SaveId;
 
+use crate::adapter::{Adapter, Write};
 use crate::options::Loop;
-use crate::{Adapter, members};
-
-/// The parts of a Ready that wait for its save, and for those of all earlier ones.
-pub struct Write {
-    save: SaveId,
-    number: u64,
-    snapshot: Option<Snapshot>,
-    messages: Vec<Message>,
-}
+use crate::{configuration, promises};
 
 impl Adapter {
     /// Handles Readies and applies committed entries, until nothing more can be done without
@@ -27,7 +19,7 @@ impl Adapter {
                 self.apply_due_batches();
                 self.advance_apply();
             } else {
-                return self.check_announced();
+                return self.announced.check(&self.node);
             }
         }
     }
@@ -53,7 +45,7 @@ impl Adapter {
             // The library already uses the snapshot's members. A waiting batch may hold an older
             // change of members, which must not be applied on top of them.
             self.batches.clear();
-            self.members = members::listed(&self.node.store().members);
+            self.members = configuration::listed(&self.node.store().members);
         }
         let messages = ready.take_persisted_messages();
         self.writes.push_back(Write { save, number: ready.number(), snapshot, messages });
@@ -91,7 +83,7 @@ impl Adapter {
     fn advance(&mut self, ready: Ready) {
         let mut light = if self.batches.is_empty() {
             let light = self.node.advance(ready);
-            self.check_applied();
+            promises::check_applied(&self.node, self.applied);
             light
         } else {
             self.node.advance_append(ready)
@@ -113,7 +105,7 @@ impl Adapter {
             } else {
                 self.node.advance_apply_to(self.applied);
             }
-            self.check_applied();
+            promises::check_applied(&self.node, self.applied);
         }
         self.leave_joint_configuration();
     }

@@ -4,7 +4,8 @@
 use protobuf::Message as _;
 use raft::prelude::*;
 
-use crate::Adapter;
+use crate::adapter::Adapter;
+use crate::configuration;
 use crate::promises::require;
 
 /// The server that such a change would add. No scenario has it.
@@ -38,7 +39,7 @@ impl Adapter {
         require(!is_rejected || entry.context[..] == CONTEXT, "an entry has lost its context");
         if is_rejected && is_v1 {
             let after = self.node.apply_conf_change(&ConfChange::default());
-            let is_same = after.is_ok_and(|state| crate::members::listed(&state) == self.members);
+            let is_same = after.is_ok_and(|state| configuration::listed(&state) == self.members);
             require(is_same, "a canceled change has taken effect");
         }
         is_rejected

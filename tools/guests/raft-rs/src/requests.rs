@@ -3,8 +3,9 @@
 use raft::ReadState;
 use whitewater::RequestId;
 
+use crate::adapter::Adapter;
 use crate::promises::require;
-use crate::{Adapter, version};
+use crate::version;
 
 impl Adapter {
     pub fn propose(&mut self, id: RequestId, command: Vec<u8>) {

@@ -3,7 +3,7 @@
 use raft::StateRole;
 use whitewater::{Member, Role, Status};
 
-use crate::Adapter;
+use crate::adapter::Adapter;
 
 pub fn of(adapter: &Adapter) -> Status {
     let Adapter { node, members, .. } = adapter;
@@ -27,7 +27,8 @@ pub fn of(adapter: &Adapter) -> Status {
     };
     let ids = members.iter().map(|member| member.id);
     if let Some(progress) = progress {
-        status.match_index = ids.map(|id| progress.get(id).map_or(0, |it| it.matched)).collect();
+        status.match_index =
+            ids.map(|id| progress.get(id).map_or(0, |peer| peer.matched)).collect();
     } else if status.role == Role::Candidate {
         let votes = node.raft.prs().votes();
         status.votes_received = ids.map(|id| votes.get(&id) == Some(&true)).collect();

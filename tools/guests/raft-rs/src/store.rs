@@ -9,7 +9,7 @@ use raft::{GetEntriesContext, StorageError};
 use whitewater::Start;
 use whitewater::disk::{self, EntryKind, Save};
 
-use crate::{Adapter, members};
+use crate::configuration;
 
 /// The key for the commit index. A restarted server finds its members by applying entries.
 const COMMIT: &str = "commit";
@@ -39,7 +39,9 @@ impl Store {
         Self {
             commit: number(COMMIT),
             snapshot_index: snapshot.as_ref().map_or(0, |snapshot| snapshot.index),
-            members: snapshot.as_ref().map_or_else(|| members::initial(&start.members), members_in),
+            members: snapshot
+                .as_ref()
+                .map_or_else(|| configuration::initial(&start.members), members_in),
             members_index: 0,
             keep: start.keep,
             fetches_later: start.option("async-fetch") != "off",
@@ -177,15 +179,13 @@ impl Storage for Store {
     }
 }
 
-impl Adapter {
-    /// Tells the library of the background reads that have ended, and lets it have the entries.
-    pub fn finish_fetches(&mut self) {
-        while self.node.store().end_of_fetch().is_some_and(|end| end <= self.now) {
-            let (_, context) = self.node.mut_store().fetches.get_mut().remove(0);
-            self.node.mut_store().fetches_later = false;
-            self.node.on_entries_fetched(context);
-            self.node.mut_store().fetches_later = true;
-        }
+/// Tells the library of the background reads that have ended, and lets it have the entries.
+pub fn finish_fetches(node: &mut RawNode<Store>, now: Instant) {
+    while node.store().end_of_fetch().is_some_and(|end| end <= now) {
+        let (_, context) = node.mut_store().fetches.get_mut().remove(0);
+        node.mut_store().fetches_later = false;
+        node.on_entries_fetched(context);
+        node.mut_store().fetches_later = true;
     }
 }
 

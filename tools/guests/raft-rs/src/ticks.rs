@@ -4,37 +4,17 @@
 //! a run. So the server sets its alarm to the first tick at which a timeout can expire, and
 //! delivers the earlier ticks at its next event.
 
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
-use whitewater::Start;
-
-use crate::Adapter;
-
-pub const PER_HEARTBEAT: usize = 5;
-
-pub fn length(start: &Start) -> Duration {
-    start.heartbeat_interval / PER_HEARTBEAT as u32
-}
-
-pub struct Ticks {
-    length: Duration,
-    next: Instant,
-    alarm: Instant,
-}
-
-impl Ticks {
-    pub fn new(start: &Start) -> Self {
-        let next = Instant::now() + length(start);
-        Self { length: length(start), next, alarm: next }
-    }
-}
+use crate::adapter::Adapter;
+use crate::promises;
 
 impl Adapter {
     /// Delivers the overdue ticks that only count time: those before the next timeout (the alarm).
     pub fn count_idle_ticks(&mut self) {
         while self.ticks.next <= self.now && self.ticks.next < self.ticks.alarm {
             self.ticks.next += self.ticks.length;
-            self.tick();
+            promises::tick(&mut self.node);
         }
     }
 
@@ -43,7 +23,7 @@ impl Adapter {
     pub fn tick_if_due(&mut self) {
         if self.ticks.next <= self.now {
             self.ticks.next = self.now + self.ticks.length;
-            self.tick();
+            promises::tick(&mut self.node);
             self.report_deliveries();
             self.end_group_commit();
             self.resume_follower();
@@ -68,7 +48,8 @@ impl Adapter {
     /// `None` while the synchronous loop waits for the disk. A busy application only wakes up when
     /// it is free again.
     pub fn next_wake_up(&self) -> Option<Instant> {
-        let others = [self.batches.front().map(|it| it.due), self.node.store().end_of_fetch()];
+        let others =
+            [self.batches.front().map(|batch| batch.due), self.node.store().end_of_fetch()];
         let earliest = || others.into_iter().flatten().fold(self.ticks.alarm, Instant::min);
         self.busy_until.or(self.unfinished.is_none().then(earliest))
     }

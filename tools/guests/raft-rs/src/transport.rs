@@ -10,16 +10,7 @@ use raft::SnapshotStatus;
 use raft::eraftpb::{Message, MessageType::*};
 use whitewater::MessageKind;
 
-use crate::Adapter;
-
-/// The times until which the transport waits for other servers.
-#[derive(Default)]
-pub struct Deadlines {
-    /// By server, the time by which it must send any message, after it was sent a heartbeat.
-    answers: BTreeMap<u64, Instant>,
-    /// By server, the time by which it must confirm a snapshot. It does so with an empty message.
-    receipts: BTreeMap<u64, Instant>,
-}
+use crate::adapter::{Adapter, Deadlines};
 
 impl Adapter {
     pub fn send(&mut self, messages: Vec<Message>) {

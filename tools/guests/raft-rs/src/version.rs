@@ -3,7 +3,7 @@
 use raft::{Config, Raft};
 use whitewater::{Start, Switch};
 
-use crate::Store;
+use crate::store::Store;
 
 /// Whether the library has `disable_proposal_forwarding`.
 pub const CAN_DISABLE_FORWARDING: bool = cfg!(feature = "unreleased");

@@ -56,7 +56,7 @@ public final class Adapter implements Server {
                 Duration.ofMillis(QuorumConfig.DEFAULT_QUORUM_ELECTION_TIMEOUT_MS))
             .handles(Channel::isFromEncoding)
             .operations("resign", "upgrade", "describe");
-    Version.withOptions(Setup.withOptions(raft)).serve(Adapter::new);
+    Version.withOptions(Options.addedTo(raft)).serve(Adapter::new);
   }
 
   @Override

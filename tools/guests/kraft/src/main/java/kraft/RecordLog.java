@@ -51,7 +51,7 @@ final class RecordLog implements Version.Log {
       remember(Checkpoint.of(disk.snapshot().get()));
       start = snapshots.lastKey();
       highWatermark = start.offset();
-    } else if (!Setup.hasStaticVoters(host.start())
+    } else if (!Options.hasStaticVoters(host.start())
         && host.start().voters().contains(host.start().id())) {
       Checkpoint.format(host, this::remember);
     }

@@ -15,7 +15,6 @@ import org.apache.kafka.common.utils.LogContext;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import whitewater.Host;
-import whitewater.Raft;
 import whitewater.Start;
 
 /** Configures a client. Time is scaled, so its timeouts keep the defaults of production. */
@@ -50,25 +49,6 @@ final class Setup {
 
   private Setup() {}
 
-  static Raft withOptions(Raft raft) {
-    return raft
-        // Whether the cluster begins with kraft.version 1, or with controller.quorum.voters. A
-        // static one is upgraded before its first change of voters.
-        .option("voters", "dynamic", "static")
-        // With "moving", a second listener gets another port at each start, so voters are updated.
-        .option("listeners", "fixed", "moving")
-        // Whether the application's thread takes a commit at once, or only when the client sleeps.
-        .option("applying", "at-once", "after-poll")
-        // Whether a response that can't be encoded becomes an error, as in Kafka, or a finding.
-        .option("encoding-errors", "answered", "reported")
-        // This is controller.quorum.append.linger.ms.
-        .option("linger-ms", "25", "0");
-  }
-
-  static boolean hasStaticVoters(Start start) {
-    return start.option("voters").equals("static");
-  }
-
   /** Returns a client that has loaded the disk. */
   @SuppressWarnings("unchecked")
   static KafkaRaftClient<byte[]> newClient(Host host, Channel channel, Driver driver, RecordLog log)
@@ -100,7 +80,7 @@ final class Setup {
                     host.random(),
                     config(start));
     Map<Integer, InetSocketAddress> staticVoters = new TreeMap<>();
-    if (hasStaticVoters(start)) {
+    if (Options.hasStaticVoters(start)) {
       start.voters().forEach(id -> staticVoters.put(id, Addresses.address(id)));
     }
     client.initialize(staticVoters, new ElectionStore(host), new Metrics(time), ignored -> {});

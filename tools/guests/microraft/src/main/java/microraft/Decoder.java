@@ -25,6 +25,22 @@ final class Decoder {
     in = ByteBuffer.wrap(data);
   }
 
+  /** Converts the entry at this index of Whitewater's log to one of the library. */
+  static LogEntry loaded(long index, Entry entry) {
+    Object operation =
+        switch (entry.kind()) {
+          case NOOP -> Machine.Marker.NEW_TERM;
+          case CONFIGURATION -> new Decoder(entry.data()).change();
+          default -> entry.command();
+        };
+    return MODELS
+        .createLogEntryBuilder()
+        .setIndex(index)
+        .setTerm((int) entry.term())
+        .setOperation(operation)
+        .build();
+  }
+
   long number() {
     return in.getLong();
   }
@@ -81,7 +97,7 @@ final class Decoder {
 
   private LogEntry entry() {
     long index = number();
-    return Entries.loaded(index, new Entry(number(), Entry.Kind.values()[integer()], 0, bytes()));
+    return loaded(index, new Entry(number(), Entry.Kind.values()[integer()], 0, bytes()));
   }
 
   private byte[] bytes() {

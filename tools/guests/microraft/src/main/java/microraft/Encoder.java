@@ -15,6 +15,17 @@ import whitewater.Entry;
 final class Encoder {
   private ByteBuffer out = ByteBuffer.allocate(128);
 
+  /** Converts an entry of the library to one of Whitewater. */
+  static Entry stored(LogEntry entry) {
+    if (entry.getOperation() instanceof byte[] command) {
+      return Entry.command(entry.getTerm(), command);
+    }
+    if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
+      return Entry.configuration(entry.getTerm(), new Encoder().change(change).finish());
+    }
+    return Entry.noop(entry.getTerm());
+  }
+
   Encoder number(long value) {
     withRoomFor(Long.BYTES).putLong(value);
     return this;
@@ -42,7 +53,7 @@ final class Encoder {
   Encoder entries(List<LogEntry> entries) {
     number(entries.size());
     for (LogEntry entry : entries) {
-      Entry stored = Entries.stored(entry);
+      Entry stored = stored(entry);
       number(entry.getIndex()).number(stored.term());
       number(stored.kind().ordinal()).bytes(stored.data());
     }

@@ -41,7 +41,7 @@ final class Recovery {
   private static RestoredRaftState restored(Disk disk, Start start) {
     List<LogEntry> entries = new ArrayList<>();
     for (Entry entry : disk.entries()) {
-      entries.add(Entries.loaded(disk.firstIndex() + entries.size(), entry));
+      entries.add(Decoder.loaded(disk.firstIndex() + entries.size(), entry));
     }
     return new RestoredRaftState(
         MODELS

@@ -72,7 +72,7 @@ final class Store implements RaftStore {
       tail.clear();
       tailIndex = entry.getIndex();
     }
-    tail.add(Entries.stored(entry));
+    tail.add(Encoder.stored(entry));
   }
 
   @Override
