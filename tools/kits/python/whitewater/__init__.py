@@ -1,16 +1,31 @@
 """Connects a Raft in Python to Whitewater. The manual's python.md is the guide.
 
-An adapter derives a class from Server, and passes it to serve():
+An adapter derives a class from Server, and passes it to serve(). This is a whole adapter, for a
+cluster of one server:
 
     import whitewater as ww
 
-    class Adapter(ww.Server):
-        def __init__(self, start): ...
-        def receive(self, sender, data): ...
-        def propose(self, id, command): ...
-        def status(self): ...
+    class Alone(ww.Server):
+        def __init__(self, start):
+            self.disk = start.disk
+            self.disk.save(term=self.disk.term + 1, voted_for=start.id)
+            for index, entry in enumerate(self.disk.entries(), 1):
+                ww.apply(index, entry.data)
 
-    ww.serve(Adapter, ww.Raft("mine"))
+        def propose(self, id, command):
+            index = self.disk.last_index + 1
+            self.disk.save(first_index=index, entries=[ww.Entry(self.disk.term, command)])
+            ww.apply(index, command)
+
+        def status(self):
+            return ww.Status(role=ww.Role.LEADER, term=self.disk.term,
+                             commit_index=self.disk.last_index)
+
+    if __name__ == "__main__":
+        ww.serve(Alone, ww.Raft("alone"))
+
+Each start of a server gets a new object, and only its disk survives a crash. With more servers, an
+adapter also calls send(), and defines receive() and tick().
 
 Functions such as send() act for the server that is running. They take effect in the order of the
 calls, and a crash can fall between any two. Servers, indexes, and terms count from 1. All times are

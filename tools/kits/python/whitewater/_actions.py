@@ -1,4 +1,13 @@
-"""The actions of a server, apart from writes to its disk."""
+"""The actions of a server, apart from writes to its disk.
+
+Each function acts for the server that is running, so call it only from that server's methods,
+tasks, and callbacks. Actions take effect in the order of the calls, and a crash can fall between
+any two:
+
+    def propose(self, id, command):
+        if not self.node.submit(command):
+            ww.refuse(id, self.node.leader)
+"""
 import asyncio
 
 from . import _checked as checked, _running

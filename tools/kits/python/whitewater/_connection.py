@@ -12,13 +12,14 @@ from ._mistakes import mistake
 
 HEADER = struct.Struct("<QQQ")
 PROBE = Message(b"", MessageKind.PLAIN, text="probe of the connection")
+RESET_BITS = 32  # an epoch counts resets in these low bits, and has the incarnation above them
 LONGEST_SILENCE = 4  # a connection breaks after this many election timeouts without a packet
 
 
 class Connection:
     def __init__(self, invoker: Invoker, peer: int) -> None:
         self.start, self.loop, self.invoke = invoker.start, invoker.loop, invoker.invoke
-        self.epoch, self.peers_epoch = self.start.incarnation << 32, 0
+        self.epoch, self.peers_epoch = self.start.incarnation << RESET_BITS, 0
         self.peer, self.is_open = peer, False
         self.sent = self.received = 0
         self.heard_at = self.loop.clock.now
@@ -28,6 +29,7 @@ class Connection:
         return HEADER.pack(self.epoch, self.peers_epoch, self.sent)
 
     def keep_alive(self) -> None:
+        """Sends a probe and plans the next one, or breaks a connection whose peer is silent."""
         silence = self.loop.clock.now - self.heard_at
         if self.is_open and silence > LONGEST_SILENCE * self.start.election_timeout_max:
             return self.reset()
@@ -43,6 +45,7 @@ class Connection:
             self.invoke("disconnected", self.peer)
 
     def reset(self) -> None:
+        """Breaks the connection. The peer notices that when it gets a packet of the new epoch."""
         self.epoch += 1
         self.close()
         self.keep_alive()
@@ -63,15 +66,16 @@ class Connection:
         if peers_epoch > self.peers_epoch:
             self.peers_epoch = peers_epoch
             self.close()
-        if epoch != self.epoch:
+        if epoch != self.epoch:  # the peer hasn't heard of our epoch yet
             self.keep_alive()
             return b""
-        if sent != self.received:
+        if sent != self.received:  # an earlier message was lost
             self.reset()
             return b""
         if not self.is_open:
             self.is_open = True
             self.keep_alive()
             self.invoke("connected", self.peer)
-        self.received += len(packet) > HEADER.size
+        if len(packet) > HEADER.size:  # probes aren't counted
+            self.received += 1
         return packet[HEADER.size:]

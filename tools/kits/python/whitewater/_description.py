@@ -1,4 +1,10 @@
-"""An adapter's description of its library. The header whitewater.h explains each flag."""
+"""An adapter's description of its library. The header whitewater.h explains each flag.
+
+Whitewater uses only the features that a library declares, and respects what it needs:
+
+    ww.serve(Adapter, ww.Raft("mine", "1.0", supports=ww.Supports.READS | ww.Supports.PRE_VOTE,
+                              needs=ww.Needs.ORDERED_LINKS, options={"storage": ["sync", "async"]}))
+"""
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import KW_ONLY, dataclass, field
 from enum import Flag

@@ -1,4 +1,13 @@
-"""A server's disk. It mirrors disk_contents.cpp, so a server reads the same after a restart."""
+"""A server's disk, which holds a term, a vote, a log, a snapshot, and keys of your own.
+
+Reads see each save at once, but a crash loses the saves that weren't durable yet. Saves become
+durable in order, and each is all or nothing:
+
+    disk.save(term=3, voted_for=2)  # the whole server waits
+    await disk.save(first_index=7, entries=[ww.Entry(3, command)], wait=False)  # only this task
+
+This file mirrors disk_contents.cpp, so a server reads the same before and after a restart.
+"""
 import asyncio
 from collections import deque
 from collections.abc import Generator, Iterable, Mapping

@@ -7,6 +7,11 @@ from ._status import Change, members_from
 
 
 def step(node: Node, fields: Fields) -> None:
+    """Reads an event, moves the server's clock to its time, and runs the server until it is idle.
+
+    The fields `peer` and `id` depend on the kind. In a change of members, `peer` is 1 if the change
+    is joint. In a snapshot, `id` is its index.
+    """
     kind, peer, now_us = fields.number(), fields.number(), fields.number()
     id, data, node.apply_delay_us = fields.number(), fields.data(), fields.number()
     invoke = node.invoker.invoke
@@ -31,14 +36,15 @@ def step(node: Node, fields: Fields) -> None:
             case 8:  # WW_SNAPSHOT_TAKEN
                 invoke("snapshot_taken", id, data)
             case 9:  # WW_CHANGE_STEP
-                changes = {id: Change(kind) for id, kind in Fields(data).pairs().items()}
+                changes = {server: Change(code) for server, code in Fields(data).pairs().items()}
                 invoke("change_step", changes, bool(peer))
             case 11:  # WW_SHUT_DOWN
                 invoke("shut_down")
             case 12:  # WW_REQUEST
                 parts = Fields(data)
-                asked = RequestKind(parts.number())
-                invoke("request", id, Request(asked, parts.data(), parts.data(), parts.data()))
+                request = Request(RequestKind(parts.number()), key=parts.data(),
+                                  value=parts.data(), expected=parts.data())
+                invoke("request", id, request)
             case 13:  # WW_OPERATION
                 invoke("operate", data.decode(), id)
             case 14:  # WW_PEER_ENDED

@@ -25,8 +25,8 @@ def user_frames(error: BaseException) -> list[tuple[FrameType, int]]:
 def is_adapter_code(frame: FrameType) -> bool:
     """Returns True if the frame's module has imported the kit, which a library doesn't do."""
     kit = sys.modules[__package__]
-    ours = {id(kit), *(id(getattr(kit, name)) for name in kit.__all__)}
-    return any(id(value) in ours for value in frame.f_globals.values())
+    kit_objects = {id(kit), *(id(getattr(kit, name)) for name in kit.__all__)}
+    return any(id(value) in kit_objects for value in frame.f_globals.values())
 
 
 def mixes_loops(error: BaseException) -> bool:
@@ -34,6 +34,7 @@ def mixes_loops(error: BaseException) -> bool:
 
 
 def is_adapter_mistake(error: BaseException, frames: list[FrameType]) -> bool:
+    """Returns True if the adapter is to blame, not the Raft. `frames` begins with the innermost."""
     if isinstance(error, (AttributeError, NameError, TypeError, UnicodeError)):
         return not frames or is_adapter_code(frames[0])
     # An adapter's store may raise the following errors because the library asks for an entry that
@@ -53,14 +54,19 @@ def arose_in_kit(error: BaseException, frames: list[FrameType]) -> bool:
     """
     codes = [frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)
              if is_user_code(frame) or frame.f_code.co_filename.startswith(KIT)]
-    if not codes or isinstance(error, RecursionError) or frames and not is_adapter_code(frames[0]):
+    if not codes or isinstance(error, RecursionError):
         return False
-    file, is_gap = codes[-1].co_filename, codes[-1].co_name == "save" and type(error) is IndexError
-    return file.startswith(KIT) and not (
-        file.endswith(REPLACEMENTS) or codes[-1].co_flags & inspect.CO_COROUTINE or is_gap)
+    if frames and not is_adapter_code(frames[0]):
+        return False
+    innermost = codes[-1]
+    is_replacement = innermost.co_filename.endswith(REPLACEMENTS)
+    is_coroutine = innermost.co_flags & inspect.CO_COROUTINE
+    is_gap = innermost.co_name == "save" and type(error) is IndexError
+    return innermost.co_filename.startswith(KIT) and not (is_replacement or is_coroutine or is_gap)
 
 
 def remedy_for(error: BaseException) -> str:
+    """Returns what to do about a mistake. For a misspelled name, it suggests the closest one."""
     kit, meant = sys.modules[__package__], None
     if isinstance(error, ModuleNotFoundError):
         return f"install it for {sys.executable}, or add its folder to PYTHONPATH"
@@ -78,16 +84,20 @@ def remedy_for(error: BaseException) -> str:
         # After an assignment, only the message names the object: "'Status' object has no ...".
         owner = getattr(kit, str(error).partition(" ")[0].strip("'"), None)
         meant = closest(name[1], dir(error.obj) + dir(owner))
-    if found := re.match(r"(\w+)\.?(\w*)\(\) got an unexpected keyword \w+ '(\w+)'", str(error)):
-        if owner := getattr(kit, found[1], None):
-            names = inspect.signature(getattr(owner, found[2], owner)).parameters.keys() - {"self"}
-            meant = closest(found[3], names) or f"one of {', '.join(sorted(names))}"
+    if call := re.match(r"(\w+)\.?(\w*)\(\) got an unexpected keyword \w+ '(\w+)'", str(error)):
+        owner_name, method, keyword = call.groups()
+        if owner := getattr(kit, owner_name, None):
+            names = inspect.signature(getattr(owner, method, owner)).parameters.keys() - {"self"}
+            meant = closest(keyword, names) or f"one of {', '.join(sorted(names))}"
     return f"did you mean {meant}?" if meant else "correct this line"
 
 
 def blame_adapter(error: BaseException) -> NoReturn:
-    frames = user_frames(error)
-    where = place(frames[0][0].f_code.co_filename, frames[0][1]) if frames else ""
+    """Ends the run with exit code 2, and names the user's innermost line and a remedy."""
+    where = ""
+    if frames := user_frames(error):
+        innermost, line = frames[0]
+        where = place(innermost.f_code.co_filename, line)
     if mixes_loops(error):
         mistake("two servers share this object of asyncio; create it in __init__, or declare "
                 "Needs.NEW_PROCESS", where)
@@ -104,9 +114,11 @@ def crash(error: BaseException) -> NoReturn:
     frames = [frame for frame, _ in user_frames(error)]
     if is_adapter_mistake(error, frames):
         blame_adapter(error)
-    names = ["whitewater.panic"] * arose_in_kit(error, frames) + [f.f_code.co_name for f in frames]
+    names = [frame.f_code.co_name for frame in frames]
+    if arose_in_kit(error, frames):
+        names.insert(0, "whitewater.panic")  # tells Whitewater not to blame the library
     pipe.write(b"F", text(error), text(type(error).__qualname__), counted(map(text, names)))
-    trace = error.__traceback__
+    trace = error.__traceback__  # the printed traceback begins at the user's outermost frame
     while frames and trace and not is_user_code(trace.tb_frame):
         trace = trace.tb_next
     lines = traceback.format_exception(type(error), error, trace)

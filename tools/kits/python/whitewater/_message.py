@@ -1,4 +1,10 @@
-"""A message, and what the checks need to know about it."""
+"""A message, and what the checks need to know about it.
+
+Whitewater never decodes a message's data. The checks learn from the other fields what it promises,
+such as a vote that must be on the disk before the message leaves:
+
+    ww.send(candidate, ww.Message(data, ww.MessageKind.REQUEST_VOTE_REPLY, term=3, accepted=True))
+"""
 from dataclasses import KW_ONLY, dataclass
 from enum import Enum
 
@@ -60,21 +66,28 @@ class Message:
     is_retransmission: bool = False
 
 
-def transmit(to: int, m: Message, header: bytes) -> None:
+def transmit(to: int, message: Message, header: bytes) -> None:
     """Sends the kit's `header`, followed by the message's data."""
-    if m.accepted not in (None, True, False):
-        checked.wrong("Message.accepted", m.accepted, "make it True or False")
-    if m.kind in VOTES_AND_ACKS and (m.accepted is None or (m.accepted and not m.term)):
-        warn_once(f"the checks can't tell what this {m.kind.name} promises; give it `term` and "
-                  "`accepted`")
+    accepted, after_save = message.accepted, message.after_save
+    if accepted not in (None, True, False):
+        checked.wrong("Message.accepted", accepted, "make it True or False")
+    if message.kind in VOTES_AND_ACKS and (accepted is None or (accepted and not message.term)):
+        warn_once(f"the checks can't tell what this {message.kind.name} promises; give it `term` "
+                  "and `accepted`")
     pipe.write(
-        b"M", pack(to), checked.constant("Message.kind", m.kind, MessageKind),
-        pack((None, True, False).index(m.accepted)),
-        sized(header + checked.raw("Message.data", m.data)),
-        number("Message.term", m.term), number("Message.index", m.index),
-        pack(checked.instance("Message.after_save", m.after_save, Save)._id if m.after_save else 0),
-        text(m.text), number("Message.last_term", m.last_term),
-        number("Message.prev_index", m.prev_index), number("Message.prev_term", m.prev_term),
-        number("Message.commit_index", m.commit_index),
-        number("Message.chunk_offset", m.chunk_offset), number("Message.chunk_end", m.chunk_end),
-        number("Message.snapshot_size", m.snapshot_size), pack(bool(m.is_retransmission)))
+        b"M", pack(to),
+        checked.constant("Message.kind", message.kind, MessageKind),
+        pack((None, True, False).index(accepted)),
+        sized(header + checked.raw("Message.data", message.data)),
+        number("Message.term", message.term),
+        number("Message.index", message.index),
+        pack(checked.instance("Message.after_save", after_save, Save)._id if after_save else 0),
+        text(message.text),
+        number("Message.last_term", message.last_term),
+        number("Message.prev_index", message.prev_index),
+        number("Message.prev_term", message.prev_term),
+        number("Message.commit_index", message.commit_index),
+        number("Message.chunk_offset", message.chunk_offset),
+        number("Message.chunk_end", message.chunk_end),
+        number("Message.snapshot_size", message.snapshot_size),
+        pack(bool(message.is_retransmission)))

@@ -3,7 +3,7 @@ import asyncio
 import struct
 
 from . import _checked as checked
-from ._connection import Connection
+from ._connection import RESET_BITS, Connection
 from ._invoker import Invoker
 from ._message import Message, transmit
 from ._mistakes import mistake
@@ -51,6 +51,7 @@ class Network:
             del self.open_calls[id]
 
     def receive(self, sender: int, packet: bytes) -> None:
+        """Delivers a message, a request, or a reply. Drops a repeated request, and a late reply."""
         if self.has_connections:
             packet = self.connection(sender).receive(packet)
         mark, data = packet[:1], packet[1:]
@@ -66,6 +67,6 @@ class Network:
 
     def peer_ended(self, peer: int, incarnation: int) -> None:
         connection = self.connections.get(peer)
-        if connection and connection.peers_epoch >> 32 == incarnation:
+        if connection and connection.peers_epoch >> RESET_BITS == incarnation:
             connection.reset()
         self.invoker.invoke("peer_ended", peer, incarnation)

@@ -18,7 +18,8 @@ from ._status import Role, Status, checked_time, encode_status
 
 MOST_CALLBACKS = 50_000  # more in one event mean that the adapter's tasks never wait
 MOST_OVERDUE_TICKS = 1000  # more in a row mean that Status.next_tick is stuck in the past
-MOST_EARLY_ELECTIONS = 9
+MOST_EARLY_ELECTIONS = 9  # more within the first timeout suggest a wrong unit of time
+MICROSECOND = 1e-6
 LONGEST_WAIT = 100  # in election timeouts; a timer further away suggests a wrong unit of time
 UNITS = ("times count seconds, so divide milliseconds by 1000, or pass your library's "
          "fixed_election_timeout to whitewater.Raft")
@@ -40,11 +41,13 @@ class Ticker:
             self.next_tick = math.inf
             # A server that ticks every 10 ms is paused for 20 s. Its next 2,000 ticks are overdue,
             # but each by less than the last. Only a tick that doesn't catch up counts.
-            self.overdue_ticks += lag > self.tick_lag - 1e-6
+            if lag > self.tick_lag - MICROSECOND:
+                self.overdue_ticks += 1
             self.tick_lag = lag
             self.invoker.invoke("tick")
 
     def plan_tick(self, time: float | None) -> None:
+        """Notes Status.next_tick. Reports a mistake if it is far away, or stays in the past."""
         self.next_tick = math.inf if time is None else checked_time("Status.next_tick", time)
         if time is not None:
             require(self.adapter, "tick", "Status.next_tick")
@@ -128,12 +131,14 @@ class Node:
         pipe.write(b"P", self.reported)
 
     def finish_answer(self) -> None:
+        """Ends the answer to an event with the status, and with the time of the next wake-up."""
         if self.unfinished_line:
             print()
         if not (self.has_ended and self.reported):  # a closed library may have no status
             status = self.invoker.status()
             self.ticker.plan_tick(status.next_tick)
             deadline = min(self.ticker.next_tick, self.loop.next_timer())
+            # Callbacks are still ready only if the loop has stalled.
             wake = self.stalled_until if self.loop.ready else deadline
             wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
             self.reported = encode_status(status, self.start._ids, self.clock, wake_us)

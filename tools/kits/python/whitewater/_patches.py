@@ -44,6 +44,7 @@ def event_loop() -> object:
 
 
 def replacements() -> dict[object, Callable[..., object]]:
+    """Returns the simulated stand-in for each function of Python that a run must not depend on."""
     strftime, asctime, as_completed = time.strftime, time.asctime, asyncio.as_completed
     table: dict[object, Callable[..., object]] = {
         time.strftime: lambda format, when=None: strftime(format, when or time.localtime()),
@@ -85,6 +86,7 @@ def replace_everywhere(table: dict[object, Callable[..., object]]) -> None:
 
 
 def install() -> None:
+    """Replaces the functions, and the methods of Random and datetime that bypass them."""
     os.environ["TZ"] = "UTC"
     time.tzset()
     replace_everywhere(replacements())

@@ -70,13 +70,17 @@ class Pipe:
     def read(self) -> tuple[bytes, Fields]:
         """Sends the answer, and returns the next frame. Ends the process if its work is done."""
         self.flush()
+        # A frame is a size of four bytes, and then that many bytes: a letter and its fields.
         while len(self.unread) < (end := 4 + int.from_bytes(self.unread[:4], "little")):
             if not (more := os.read(self.input, 1 << 16)):
                 os._exit(0)
             self.unread += more
         letter, fields = bytes(self.unread[4:5]), Fields(bytes(self.unread[5:end]))
         del self.unread[:end]
-        self.servers += (letter == b"B") - (letter == b"C")
+        if letter == b"B":  # a server boots
+            self.servers += 1
+        elif letter == b"C":  # a server crashes, which each one also does at the end of a run
+            self.servers -= 1
         if letter == b"C" and self.servers == 0:
             # Returns the unread input to the parent, because it may hold the next run's first
             # frame.

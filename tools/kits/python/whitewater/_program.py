@@ -47,6 +47,7 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
 
 
 def answer_question(raft: Raft, letter: bytes, fields: Fields) -> None:
+    """Answers a frame that needs no server: for the first entry (I), or to save coverage (V)."""
     if letter == b"I" and raft.bootstrap_entry:
         pipe.write(b"I", encode_entry(raft.bootstrap_entry(members_from(fields.pairs()))))
     elif letter == b"V":
@@ -54,6 +55,9 @@ def answer_question(raft: Raft, letter: bytes, fields: Fields) -> None:
 
 
 def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
+    """Serves one run in a child process. `fields` are those of the frame that starts its first
+    server. Never returns: pipe.read() ends the process once no server is left.
+    """
     _guards.install_for_run()
     # Crashed servers are never removed, because freeing one would run its tasks' `finally` blocks.
     nodes: dict[int, Node] = {}
@@ -61,14 +65,14 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     watchdog = Watchdog()
     while True:
         watchdog.event += 1
-        if letter == b"E":
+        if letter == b"E":  # an event
             step(nodes[fields.number()], fields)
-        elif letter == b"B":
+        elif letter == b"B":  # a server boots
             handle = fields.number()
             node = nodes[handle] = Node(adapter, raft, fields)
             _running.switch_to(node)
             node.boot()
-        elif letter == b"W":
+        elif letter == b"W":  # a report asks where the tasks wait
             pipe.write(b"W", text(nodes[fields.number()].loop.stacks()))
         else:
             answer_question(raft, letter, fields)

@@ -1,4 +1,13 @@
-"""The types for a state machine of your own, which the manual's storage.md explains."""
+"""The types for a state machine of your own, which the manual's storage.md explains.
+
+With Supports.OWN_STATE, a server gets requests instead of commands, and answers them itself:
+
+    async def request(self, id, request):
+        if request.kind is ww.RequestKind.PUT:
+            index = await self.store.put(request.key, request.value)
+            ww.answer(id, ww.Outcome.DONE, index=index)
+        ...
+"""
 from dataclasses import dataclass
 from enum import Enum, Flag
 

@@ -55,8 +55,8 @@ def search(adapter: str | os.PathLike[str], *, seeds: range | None = None,
                           errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
     # pytest's summary shows the first line. The results stay, for the commands in the output.
     if done.returncode == USAGE_ERROR:
-        found = re.search(r"\S+\.py:\d+: .*", done.stdout)
-        raise RuntimeError(f"{found[0] if found else 'bad input'}\n{done.stdout}")
+        blamed = re.search(r"\S+\.py:\d+: .*", done.stdout)
+        raise RuntimeError(f"{blamed[0] if blamed else 'bad input'}\n{done.stdout}")
     if done.returncode != 0:
         titles = "; ".join(re.findall(r"REPORT\.md\n# (.*)", done.stdout))
         raise AssertionError(f"{titles or 'the search has failed'}\n{done.stdout}")

@@ -102,6 +102,7 @@ def require(adapter: type[Server], name: str, reason: str) -> None:
 
 
 def check_methods(adapter: type[Server], raft: Raft) -> None:
+    """Reports a mistake if a method has the wrong parameters, or a declared feature lacks one."""
     if not (isinstance(adapter, type) and issubclass(adapter, Server)):
         checked.wrong("the first argument of serve()", adapter,
                       "pass a class that derives from whitewater.Server")

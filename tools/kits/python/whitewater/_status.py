@@ -1,4 +1,11 @@
-"""A server's report of its own state, and of the members of its cluster."""
+"""A server's report of its own state, and of the members of its cluster.
+
+The checks know a server's memory only from its status, so report what the library has, even if that
+looks wrong. Only the role, the term, and the commit index are required:
+
+    ww.Status(role=ww.Role.FOLLOWER, term=3, commit_index=7, leader=1,
+              next_tick=time.monotonic() + 0.15)
+"""
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum

@@ -84,6 +84,8 @@ impl<S: AsyncServer> Server for Async<S> {
         Raft { supports: raft.supports | Supports::THREADS, ..raft }
     }
 
+    /// Spawns the adapter's `start` as the first task, and runs tasks until none is ready. Until
+    /// `start` has returned, the status is that of a follower with its snapshot.
     fn start(start: &Start) -> Self {
         let commit_index = disk::snapshot().map_or(0, |snapshot| snapshot.index);
         let status = Status { role: Role::Follower, commit_index, ..Status::default() };
@@ -154,8 +156,9 @@ impl<S: AsyncServer> Async<S> {
     /// Asks the adapter for its status. Returns true if the role, the term, the commit index, or
     /// the index of the members has changed.
     fn update_status(&mut self) -> bool {
-        let order = |s: &Status| (s.role, s.term, s.commit_index, s.members_index);
-        let before = order(&self.status);
+        let essentials =
+            |status: &Status| (status.role, status.term, status.commit_index, status.members_index);
+        let before = essentials(&self.status);
         if let Some(server) = self.server.get() {
             self.status = server.status();
             self.highest_term = self.highest_term.max(self.status.term);
@@ -172,7 +175,7 @@ impl<S: AsyncServer> Async<S> {
                 status.role = Role::Follower;
             }
         }
-        order(&self.status) != before
+        essentials(&self.status) != before
     }
 }
 

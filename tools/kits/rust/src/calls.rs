@@ -4,7 +4,7 @@ use std::pin::Pin;
 use std::task::{Context, Poll};
 
 use crate::event::Event;
-use crate::message::{CallId, Message, ONE_WAY, REQUEST, Reply};
+use crate::message::{CallId, Message, ONE_WAY, REQUEST, Reply, Transmission};
 use crate::node::{self, Node};
 use crate::sync::oneshot;
 use crate::task::waits::Wait;
@@ -15,14 +15,18 @@ pub(crate) fn receive(node: &Node, from: u64, mut data: Vec<u8>) -> Option<Event
     if mark == ONE_WAY {
         return Some(Event::Message { from, data });
     }
-    let (id, mut calls) = (CallId::remove(&mut data)?, node.calls.borrow_mut());
+    let id = CallId::remove(&mut data)?;
+    let mut calls = node.calls.borrow_mut();
     if mark == REQUEST {
-        let bits = calls.arrived.entry([from, id.incarnation, id.number / 64]).or_default();
-        let is_new = std::mem::replace(bits, *bits | 1 << (id.number % 64)) != *bits;
+        let arrived = calls.arrived.entry([from, id.incarnation, id.number / 64]).or_default();
+        let own_bit = 1 << (id.number % 64);
+        let is_new = *arrived & own_bit == 0;
+        *arrived |= own_bit;
         return is_new.then_some(Event::Call { from, data, reply: Reply { to: from, id } });
     }
     if id.incarnation == node.incarnation {
-        calls.open.remove(&id.number)?(data);
+        let on_reply = calls.open.remove(&id.number)?;
+        on_reply(data);
     }
     None
 }
@@ -51,7 +55,7 @@ pub fn call(to: u64, mut request: Message) -> Call {
         let id = CallId { incarnation: node.incarnation, number: calls.count };
         calls.open.insert(id.number, Box::new(|data| drop(sender.send(data))));
         id.append(&mut request.data, REQUEST);
-        request.transmit(to, 0);
+        request.transmit(to, Transmission::First);
         Call { number: id.number, reply }
     })
 }

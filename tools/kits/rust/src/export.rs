@@ -92,6 +92,8 @@ struct Instance<S> {
 }
 
 impl<S: Server> Instance<S> {
+    /// Creates a server with its own process and node. The first server of a run also installs the
+    /// panic hook and the loggers, because the reset of the statics has removed them.
     unsafe extern "C" fn start(harness: *mut abi::Harness, from: &abi::Start) -> Box<Self> {
         let mut this = Box::new(Self {
             process: Process::new(raft()),

@@ -93,6 +93,8 @@ compile_error!("Whitewater needs Linux with glibc, on x86-64 or AArch64");
 // 6. process isolates the servers, panics and bridge report panics and log lines, and export gives
 //    the harness its entry points.
 //
+// node.rs explains how clocks, tasks, and random numbers follow the seed.
+//
 // search stands apart. It runs in `cargo test`, and starts the program.
 mod abi;
 mod actions;

@@ -69,13 +69,21 @@ pub struct Message {
     pub snapshot_size: u64,
 }
 
+/// Whether a message is new, or repeats one that the server has sent before.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Transmission {
+    First,
+    Repeat,
+}
+
 impl Message {
     /// Returns a message with this kind, term, and data. Its other fields have their defaults.
     pub fn new(kind: MessageKind, term: u64, data: impl Into<Vec<u8>>) -> Self {
         Self { kind, term, data: data.into(), ..Self::default() }
     }
 
-    pub(crate) fn transmit(&self, to: u64, is_retransmission: u32) {
+    /// Passes the message to the harness, with its data exactly as it is.
+    pub(crate) fn transmit(&self, to: u64, transmission: Transmission) {
         let text = self.text.as_deref().map(abi::text);
         let message = abi::Message {
             struct_size: abi::size::<abi::Message>(),
@@ -94,7 +102,7 @@ impl Message {
             chunk_offset: self.chunk.start,
             chunk_end: self.chunk.end,
             snapshot_size: self.snapshot_size,
-            is_retransmission,
+            is_retransmission: (transmission == Transmission::Repeat).into(),
             stream: 0,
             stream_action: 0,
         };
@@ -107,21 +115,21 @@ impl Message {
 /// Sends a message to another server. It may be lost or late. It may also arrive twice or out of
 /// order, unless the Raft needs [ordered links](crate::Needs::ORDERED_LINKS).
 pub fn send(to: u64, message: Message) {
-    send_one_way(to, message, 0);
+    send_one_way(to, message, Transmission::First);
 }
 
 /// Repeats a message that this start of the server has passed to [`send`], as a transport does
 /// after a loss. Whitewater verifies that it is a repeat, and applies its checks only to the
 /// original.
 pub fn retransmit(to: u64, message: Message) {
-    send_one_way(to, message, 1);
+    send_one_way(to, message, Transmission::Repeat);
 }
 
-fn send_one_way(to: u64, mut message: Message, is_retransmission: u32) {
+fn send_one_way(to: u64, mut message: Message, transmission: Transmission) {
     if node::with(|node| node.is_async.get()) {
         message.data.push(ONE_WAY);
     }
-    message.transmit(to, is_retransmission);
+    message.transmit(to, transmission);
 }
 
 /// A handle for answering a request from [`call`](crate::call). If you drop it, the caller gets no
@@ -136,7 +144,7 @@ impl Reply {
     /// Sends the reply.
     pub fn send(self, mut message: Message) {
         self.id.append(&mut message.data, REPLY);
-        message.transmit(self.to, 0);
+        message.transmit(self.to, Transmission::First);
     }
 }
 
@@ -156,16 +164,17 @@ pub(crate) struct CallId {
 
 impl CallId {
     pub fn append(self, data: &mut Vec<u8>, mark: u8) {
-        data.reserve_exact(17);
+        data.reserve_exact(2 * size_of::<u64>() + 1);
         data.extend(self.number.to_le_bytes());
         data.extend(self.incarnation.to_le_bytes());
         data.push(mark);
     }
 
+    /// Takes the ID from the end of data whose mark has been removed already.
     pub fn remove(data: &mut Vec<u8>) -> Option<Self> {
         let mut pop = || {
             let number = u64::from_le_bytes(*data.last_chunk()?);
-            data.truncate(data.len() - 8);
+            data.truncate(data.len() - size_of::<u64>());
             Some(number)
         };
         Some(Self { incarnation: pop()?, number: pop()? })

@@ -1,4 +1,52 @@
 //! The kit's state for one start of a server, and the access to the server that is running.
+//!
+//! # How a run repeats
+//!
+//! A seed must always give the same run. But an async library reads the clock, draws random
+//! numbers, and lets a runtime choose the order of its tasks. So each start of a server gets a
+//! `Node` with its own clock, generators, and executor, and a restart begins with new ones. The
+//! harness calls one server at a time. `RUNNING` then points to that server's node, and
+//! `process/system.rs` answers the library's calls of the C library from it.
+//!
+//! **Time.** The harness passes the server's time with each event, and nothing else moves the
+//! clock. `Instant::now` and `SystemTime::now` both read it. So work takes no time, not even a
+//! blocking save, and a timer is only a deadline in a map. The server asks the harness for a tick
+//! at its earliest deadline. Any event first wakes all tasks whose deadlines have passed.
+//!
+//! **Order.** An event for the adapter's `handle`, such as a message, gets a new task, whose first
+//! turn comes before all others. After that, the executor draws one of the ready tasks, polls it,
+//! and repeats until none is ready. It ignores how long a task has been ready, and whose deadline
+//! was earlier, because a runtime with threads promises no such order either.
+//!
+//! **Interruptions.** A real thread can lose the processor anywhere, but a future only at an
+//! `await`. So each time a future of this crate is ready, the kit may end the task's turn, at the
+//! scenario's rates. The task still gets the result, and runs on to its next future of this crate,
+//! which is then pending even if it could be ready. A task that *yields* is ready again at once. A
+//! task that *stalls* waits for a drawn time, which no wake-up shortens, while the server's other
+//! tasks go on. A stall can also come before a turn. Futures of other crates bypass all this.
+//!
+//! Since work takes no time, a task that is always ready would stop the clock. So after 2,000 turns
+//! and ready futures in one event, the next task stalls for 2 ms, even if the rates are 0. That
+//! can't help a loop that neither awaits a future of this crate nor returns to the executor.
+//!
+//! **Randomness.** Three generators come from the seed of the start. `Node::random` serves
+//! `whitewater::random` and the operating system's random bytes, which seed `rand` and `HashMap`.
+//! The second chooses among the ready tasks, and the third decides on interruptions. A draw from
+//! one never shifts the numbers of another. `process/mod.rs` explains why the library's own
+//! generators begin afresh, too.
+//!
+//! **An example.** On n2, task A sleeps until 150 ms, and task B until 160 ms. Task C waits for a
+//! channel. The scenario pauses n2, so its next event is a message at 170 ms.
+//!
+//! 1. The clock jumps to 170 ms, and A and B become ready.
+//! 2. The message's task runs first. It sends into the channel, so C is ready, too.
+//! 3. The executor draws B from the three, although A's deadline was earlier. B finds its sleep
+//!    ready, and a stall of 3 ms is drawn. B still sends a heartbeat, but its next `lock().await`
+//!    is pending, although the lock is free.
+//! 4. A and C run in a drawn order, and both read 170 ms. Either may take the lock before B.
+//! 5. No task is ready, so n2 asks for a tick at 173 ms. B then tries the lock.
+//!
+//! Another seed may run A first, or stall nobody. This seed always gives these five steps.
 
 use std::cell::{Cell, OnceCell, RefCell};
 use std::collections::BTreeMap;
@@ -115,8 +163,8 @@ impl Node {
     ) -> T {
         let (actions_before, bytes_before) = self.usage.get();
         self.usage.set((actions_before + 1 + items, bytes_before + bytes));
-        if (actions_before > MOST_ACTIONS || bytes_before > MOST_BYTES) && !std::thread::panicking()
-        {
+        let is_over_limit = actions_before > MOST_ACTIONS || bytes_before > MOST_BYTES;
+        if is_over_limit && !std::thread::panicking() {
             self.unwind();
         }
         if self.has_ended.get() { T::default() } else { action(self.harness) }
@@ -156,14 +204,17 @@ pub fn try_with<T>(work: impl FnOnce(&Node) -> T) -> Option<T> {
     unsafe { RUNNING.get().as_ref() }.map(work)
 }
 
+/// Calls `work` with the running server. Panics if no server is running.
 pub fn with<T>(work: impl FnOnce(&Node) -> T) -> T {
     try_with(work).expect("this function of whitewater works only while it runs a server")
 }
 
+/// Does an action of the running server that carries no data. See [`Node::act_on`].
 pub fn act<T: Default>(action: impl FnOnce(*mut abi::Harness) -> T) -> T {
     with(|node| node.act_on(0, 0, action))
 }
 
+/// Does an action of the running server that carries these bytes. See [`Node::act_on`].
 pub fn act_on(bytes: &[u8], action: impl FnOnce(*mut abi::Harness)) {
     with(|node| node.act_on(0, bytes.len(), action));
 }

@@ -9,14 +9,16 @@ use crate::{abi, actions, process};
 /// Installs a panic hook that reports each panic of a server. `catch_unwind` alone would miss a
 /// panic that the library catches itself, as executors do.
 pub(crate) fn install_hook() {
-    let usual = panic::take_hook();
+    let earlier_hook = panic::take_hook();
     panic::set_hook(Box::new(move |panic| {
         if node::try_with(|node| report(node, panic)).is_none() {
-            usual(panic);
+            earlier_hook(panic);
         }
     }));
 }
 
+/// Ends the server with a crash that has the panic's message and its stack. A panic after the
+/// server has ended, as in a destructor, is no finding.
 fn report(node: &Node, panic: &PanicHookInfo<'_>) {
     node.first_panic.get_or_init(|| format!("thread 'server' {panic}"));
     if node.has_ended.get() {

@@ -91,6 +91,8 @@ impl Search {
         }
     }
 
+    /// Builds the adapter, and searches with a copy of it in a folder of its own, because tests run
+    /// in parallel. Removes that folder only if the search passes.
     fn try_run(&self) -> Result<()> {
         static COUNT: AtomicU32 = AtomicU32::new(0);
         // Checks first that the program can start, because the build can take minutes.
@@ -98,7 +100,7 @@ impl Search {
         program()
             .arg("--version")
             .output()
-            .map_err(|e| format!("can't start {name:?}: {e}\n{INSTALL}"))?;
+            .map_err(|error| format!("can't start {name:?}: {error}\n{INSTALL}"))?;
         let test = env::current_exe()?; // such as target/debug/deps/mine-5f0c21ab
         let target = test.ancestors().nth(3).ok_or(NEEDS_CARGO)?.join("whitewater");
         let folder = target.join(format!("{}-{}", process::id(), COUNT.fetch_add(1, Relaxed)));
@@ -110,11 +112,12 @@ impl Search {
             let _lock = lock(&target)?;
             fs::copy(self.build(&target)?, &adapter)?;
         }
+        let seeds = self.seeds.as_ref();
         let output = program()
             .args(["kit", "search", "--raft"])
             .arg(adapter)
             .arg(format!("--out={}", results.display()))
-            .args(self.seeds.iter().map(|all| format!("--seeds={}..{}", all.start(), all.end())))
+            .args(seeds.map(|seeds| format!("--seeds={}..{}", seeds.start(), seeds.end())))
             .args(&self.args)
             .arg("--")
             .args(&self.scenarios)
@@ -130,7 +133,8 @@ impl Search {
     /// Returns the shared object that cargo has built.
     fn build(&self, target: &Path) -> Result<PathBuf> {
         let variable = |name| env::var_os(name).ok_or(NEEDS_CARGO);
-        let profile = include_str!("../profile.env").lines().filter_map(|l| l.split_once('='));
+        let profile =
+            include_str!("../profile.env").lines().filter_map(|line| line.split_once('='));
         let output = Command::new(variable("CARGO")?)
             .current_dir(variable("CARGO_MANIFEST_DIR")?)
             .envs(profile.filter(|(name, _)| env::var_os(name).is_none()))

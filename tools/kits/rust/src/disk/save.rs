@@ -99,6 +99,8 @@ impl Save {
         })
     }
 
+    /// Passes the save to the harness, and then changes the kit's copy of the disk. If `choose_id`
+    /// returns the default ID, the save blocks the server.
     fn write(self, choose_id: fn(&mut Disk) -> SaveId) -> SaveId {
         node::with(|node| {
             let Ok(mut disk) = node.disk.try_borrow_mut() else {

@@ -68,6 +68,7 @@ unsafe extern "C" {
 }
 
 impl Object {
+    /// Returns the loaded object that holds this very code, which is the adapter with its kit.
     pub fn find_adapter() -> Self {
         extern "C" fn visit(object: &Object, _: usize, result: &mut Option<Object>) -> c_int {
             let code = visit as Visitor as usize;
@@ -84,8 +85,8 @@ impl Object {
 
     fn segments(&self, kind: u32) -> impl Iterator<Item = &Segment> {
         // SAFETY: The table stays while the object is loaded.
-        let all = unsafe { slice(self.segments, self.segment_count.into()) };
-        all.iter().filter(move |segment| segment.kind == kind)
+        let table = unsafe { slice(self.segments, self.segment_count.into()) };
+        table.iter().filter(move |segment| segment.kind == kind)
     }
 
     fn range(&self, segment: &Segment) -> Range<usize> {
@@ -102,7 +103,7 @@ impl Object {
         let writable = self.segments(PT_LOAD).filter(|segment| segment.flags & PF_W != 0);
         let ranges = writable.map(|segment| self.range(segment));
         ranges
-            .map(|all| all.start.max(self.relocated().end)..all.end)
+            .map(|range| range.start.max(self.relocated().end)..range.end)
             .filter(|rest| !rest.is_empty())
     }
 
@@ -118,9 +119,10 @@ impl Object {
 
     /// Returns a value of the dynamic section, or 0. glibc has made its addresses absolute.
     fn dynamic(&self, tag: usize) -> usize {
+        const PAIR_SIZE: usize = size_of::<[usize; 2]>(); // a tag and its value
         let segment = self.range(self.segments(PT_DYNAMIC).next().expect("the object is shared"));
         // SAFETY: The segment is an array of such pairs.
-        let pairs = unsafe { slice(segment.start as *const [usize; 2], segment.len() / 16) };
+        let pairs = unsafe { slice(segment.start as *const [usize; 2], segment.len() / PAIR_SIZE) };
         pairs.iter().find(|pair| pair[0] == tag).map_or(0, |pair| pair[1])
     }
 
@@ -129,7 +131,7 @@ impl Object {
     ///
     /// # Safety
     ///
-    /// Each replacement must fulfil the contract of the function with that name.
+    /// Each replacement must fulfill the contract of the function with that name.
     pub unsafe fn replace_imports(&self, replacement: fn(&CStr) -> Option<*const c_void>) {
         const READ_AND_WRITE: c_int = 3;
         let Range { start, end } = self.relocated();

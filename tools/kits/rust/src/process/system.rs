@@ -10,6 +10,7 @@ use crate::node::{self, Node};
 
 const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
 const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
+const FUTEX_COMMAND_MASK: usize = 0x7f; // the higher bits are flags
 const FUTEX_WAIT: usize = 0;
 const FUTEX_WAIT_BITSET: usize = 9;
 const EPERM: c_int = 1;
@@ -74,7 +75,7 @@ intercept! {
     // its integers like any other.
     fn syscall(_, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
         -> isize {
-        if number == SYS_FUTEX && matches!(b & 0x7f, FUTEX_WAIT | FUTEX_WAIT_BITSET) {
+        if number == SYS_FUTEX && matches!(b & FUTEX_COMMAND_MASK, FUTEX_WAIT | FUTEX_WAIT_BITSET) {
             // Nothing can end this wait, and a lock tries again after an error. The panic can't
             // leave this function, so it aborts the process.
             panic!("{} blocks the only thread", caller());

@@ -69,14 +69,14 @@ impl ThreadLocals {
 ///
 /// It must be sound to call the destructor with the variable when the running server ends.
 pub unsafe fn add_destructor(destructor: Destructor, variable: *mut c_void) {
-    DESTRUCTORS.with(|all| all.borrow_mut().push((destructor, variable)));
+    DESTRUCTORS.with(|list| list.borrow_mut().push((destructor, variable)));
 }
 
 /// Does for the running server what the end of a thread does.
 pub(crate) fn drop_thread_locals() {
-    while let Some((destructor, variable)) = DESTRUCTORS.with(|all| all.borrow_mut().pop()) {
+    while let Some((destructor, variable)) = DESTRUCTORS.with(|list| list.borrow_mut().pop()) {
         // SAFETY: The caller of `add_destructor` has promised that this call is sound.
         unsafe { destructor(variable) };
     }
-    DESTRUCTORS.with(|all| all.take());
+    DESTRUCTORS.with(|list| list.take());
 }

@@ -2,6 +2,20 @@
 //!
 //! They have the names and the behavior of tokio's. Unlike those, they let the scenario interrupt a
 //! task that wouldn't have to wait, and a report can say where a task is stuck.
+//!
+//! They live in memory, so a crash loses their contents. Don't use them between servers. Their
+//! futures panic if no server is running, but the methods that never wait work anywhere.
+//!
+//! ```
+//! use whitewater::sync::{mpsc, oneshot};
+//!
+//! /// Asks the library's main loop for its term. Returns `None` if that loop has ended.
+//! async fn term(main_loop: &mpsc::Sender<oneshot::Sender<u64>>) -> Option<u64> {
+//!     let (reply, answer) = oneshot::channel();
+//!     main_loop.send(reply).await.ok()?;
+//!     answer.await.ok()
+//! }
+//! ```
 
 mod line;
 pub mod mpsc;

@@ -1,4 +1,24 @@
 //! A queue with many senders and one receiver.
+//!
+//! Values arrive in order. While the queue is full, senders wait, and get their turns in order.
+//! Once all senders are gone, the receiver gets the remaining values, and then `None`. Dropping the
+//! receiver drops the unread values, and makes each send fail.
+//!
+//! ```
+//! use whitewater::sync::mpsc;
+//! use whitewater::task;
+//!
+//! /// Starts a task that applies committed commands, and returns its inbox.
+//! fn start_applying() -> mpsc::Sender<(u64, Vec<u8>)> {
+//!     let (inbox, mut committed) = mpsc::channel::<(u64, Vec<u8>)>(64);
+//!     task::spawn(async move {
+//!         while let Some((index, command)) = committed.recv().await {
+//!             whitewater::apply(index, &command);
+//!         }
+//!     });
+//!     inbox
+//! }
+//! ```
 
 use std::collections::VecDeque;
 use std::future::poll_fn;

@@ -1,4 +1,18 @@
 //! A channel for one value.
+//!
+//! Sending never waits, and fails only if the receiver is gone. The receiver is a future. It
+//! returns the value, or [`RecvError`] if the sender was dropped without sending.
+//!
+//! ```
+//! use whitewater::sync::oneshot;
+//!
+//! /// Queues a waiter for the commit of an entry. Returns false if the leader drops the waiter.
+//! async fn is_committed(queue: impl FnOnce(oneshot::Sender<()>)) -> bool {
+//!     let (waiter, committed) = oneshot::channel();
+//!     queue(waiter);
+//!     committed.await.is_ok()
+//! }
+//! ```
 
 use std::pin::Pin;
 use std::task::{Context, Poll, Waker};

@@ -1,4 +1,20 @@
 //! A channel that keeps only its latest value, for any number of receivers.
+//!
+//! Sending never waits. Each receiver remembers whether it has seen the latest value, so a slow one
+//! skips those in between. [`Receiver::changed`] fails once all senders are gone, and the receiver
+//! has seen their last value.
+//!
+//! ```
+//! use whitewater::sync::{RecvError, watch};
+//!
+//! /// Waits until the entry at this index is applied.
+//! async fn await_applied(mut applied: watch::Receiver<u64>, index: u64) -> Result<(), RecvError> {
+//!     while *applied.borrow_and_update() < index {
+//!         applied.changed().await?;
+//!     }
+//!     Ok(())
+//! }
+//! ```
 
 use std::future::poll_fn;
 use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard};

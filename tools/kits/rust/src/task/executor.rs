@@ -1,4 +1,6 @@
 //! Keeps the tasks and timers of a server, and chooses which task runs next.
+//!
+//! `node.rs` explains the rules, with an example.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,7 +49,7 @@ pub(crate) struct Task {
 }
 
 impl Task {
-    /// Returns true if it waits, but nobody else holds its waker.
+    /// Returns true if the task waits, but nobody else holds its waker.
     fn can_never_wake(&self) -> bool {
         !self.waker.ignores_wakes.load(Relaxed) && Arc::strong_count(&self.waker) == 1
     }
@@ -60,6 +62,7 @@ impl Task {
         }
     }
 
+    /// Returns a sentence that says what the task waits for.
     fn describe(&self) -> String {
         let mut waits: Vec<_> = self.waits.iter().map(Wait::to_string).collect();
         waits.dedup();
@@ -137,6 +140,7 @@ impl Executor {
         }
     }
 
+    /// Returns the earliest time at which a timer or a stall ends.
     pub fn next_wake_up(&self) -> Option<Instant> {
         let timer = self.timers.borrow().keys().next().map(|timer| timer.0);
         timer.into_iter().chain(self.stalled.borrow().first().map(|stall| stall.0)).min()
@@ -148,8 +152,11 @@ impl Executor {
         loop {
             let slot = {
                 let mut ready = self.ready.lock();
-                let count = Some(ready.len() as u64).filter(|&count| count > 0)?;
-                ready.swap_remove(self.order.below(count) as usize)
+                if ready.is_empty() {
+                    return None;
+                }
+                let drawn = self.order.below(ready.len() as u64);
+                ready.swap_remove(drawn as usize)
             };
             let mut slots = self.slots.borrow_mut();
             let task = slots[slot].as_mut().expect("only tasks are ready");
@@ -162,6 +169,8 @@ impl Executor {
         }
     }
 
+    /// Gives a task one turn. If the task is still pending, this keeps what it waits for, for
+    /// reports. Otherwise, it frees the slot.
     pub fn poll(&self, slot: usize, now: Instant) {
         let mut task = self.slots.borrow_mut()[slot].take().expect("the slot has a task");
         task.waker.ignores_wakes.store(false, Relaxed);
@@ -175,7 +184,9 @@ impl Executor {
             self.slots.borrow_mut()[slot] = Some(task);
             return;
         }
-        if task.waker.ignores_wakes.swap(true, Relaxed) {
+        // A task that woke itself during its last turn is still in the ready list.
+        let is_listed = task.waker.ignores_wakes.swap(true, Relaxed);
+        if is_listed {
             self.ready.lock().retain(|&other| other != slot);
         }
         self.free.borrow_mut().push(slot);
@@ -195,17 +206,19 @@ impl Executor {
     /// Returns a line for each task that has waited for longer than any election timeout. Tasks
     /// that can never wake come first, and equal lines are merged.
     pub fn describe_waits(&self, clock: &Clock) -> String {
-        let (now, long) = (clock.now(), clock.duration(self.election_timeout_max_us));
+        let now = clock.now();
+        let longest_timeout = clock.duration(self.election_timeout_max_us);
         // The clock advances only when the server gets an event. If no timer is due soon, its last
         // event may be long past, so each wait is listed.
-        let knows_time = self.next_wake_up().is_some_and(|next| next <= now + 2 * long);
+        let knows_time = self.next_wake_up().is_some_and(|next| next <= now + 2 * longest_timeout);
         let mut groups = BTreeMap::new();
         for task in self.slots.borrow().iter().flatten() {
             let Some(since) = task.last_turn else { continue };
-            if !knows_time || now - since > long || task.can_never_wake() {
+            if !knows_time || now - since > longest_timeout || task.can_never_wake() {
                 let key = (!task.can_never_wake(), task.describe());
-                let (count, first) = groups.entry(key).or_insert((0, since));
-                (*count, *first) = (*count + 1, since.min(*first));
+                let (count, earliest) = groups.entry(key).or_insert((0, since));
+                *count += 1;
+                *earliest = since.min(*earliest);
             }
         }
         let lines = groups.into_iter().map(|((_, text), (count, since))| {

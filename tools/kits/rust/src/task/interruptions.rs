@@ -67,6 +67,7 @@ impl Interruptions {
         self.pending.set(stall.or(yields.then_some(Resumption::MayStall)));
     }
 
+    /// Returns how the task whose turn has just ended will resume.
     pub fn end_turn(&self) -> Resumption {
         self.pending.take().unwrap_or(Resumption::MayStall)
     }
@@ -94,10 +95,15 @@ impl Interruptions {
 
     fn draw_stall(&self) -> Option<u64> {
         // Short stalls are the most frequent, but long ones let a message arrive in between.
-        let draw = || (self.random.below(self.longest_stall_us) >> self.random.below(8)) + 1;
+        let draw = || {
+            let uniform_us = self.random.below(self.longest_stall_us);
+            let halvings = self.random.below(8);
+            (uniform_us >> halvings) + 1
+        };
         self.happens(self.stall_ppm).then(draw)
     }
 
+    /// Returns true with a chance of `ppm` in a million, once interruptions are enabled.
     fn happens(&self, ppm: u64) -> bool {
         ppm > 0 && self.are_enabled.get() && self.random.below(1_000_000) < ppm
     }

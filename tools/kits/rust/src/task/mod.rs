@@ -7,6 +7,9 @@
 //! Any future works that needs no other runtime, such as those of `futures` and `tokio::sync`. If a
 //! run fails because something didn't happen, its report lists the tasks that have waited for long.
 //!
+//! A task ends when its future returns, or when its server crashes. Only an `AsyncServer` may spawn
+//! a task or await a timer. If a [`Server`](crate::Server) does, the run ends with an error.
+//!
 //! ```
 //! use std::time::Duration;
 //! use whitewater::task;

@@ -9,6 +9,7 @@ import whitewater.internal.SimulatedClock;
 
 /** The contents of the frame that starts a server. */
 record Boot(Start start, long seed, SimulatedClock clock, DiskState disk, long applyDelayMicros) {
+  /** Reads the fields in their order on the wire, and scales durations to the library's clock. */
   static Boot read(Frame frame, Settings settings) {
     final int id = (int) frame.number();
     final long incarnation = frame.number();

@@ -89,6 +89,10 @@ final class Guard {
     }
   }
 
+  /**
+   * Returns true if the server has failed or left. First reports each swallowed exception that the
+   * adapter doesn't declare as handled, which ends the server.
+   */
   boolean hasEnded() {
     while (!hasEnded && !swallowedErrors.isEmpty()) {
       Throwable error = swallowedErrors.remove();
@@ -119,6 +123,7 @@ final class Guard {
     }
   }
 
+  /** Sends a question, and waits for Whitewater's answer. Throws if the server has ended. */
   Frame ask(Frame question) {
     act(question);
     if (hasEnded) {
@@ -149,6 +154,10 @@ final class Guard {
     }
   }
 
+  /**
+   * Ends the server with a finding that names the exception's root cause. A missing or incompatible
+   * class is a mistake in the setup instead, so the Raft gets no blame for it.
+   */
   void crashed(Throwable thrown) {
     if (hasEnded()) {
       return;

@@ -16,7 +16,14 @@ import whitewater.internal.Timers;
 
 /**
  * The simulated machine of one start of a server. Its actions take effect in the order of your
- * calls, and a crash can fall between any two. Its clock stands still during an event.
+ * calls, and a crash can fall between any two. Its clock stands still during an event. After a
+ * crash, the new server gets a new host, without the old one's timers and tasks.
+ *
+ * <pre>{@code
+ * host.every(host.start().heartbeatInterval(), node::tick);
+ * host.disk().save().vote(term, candidate).sync();
+ * host.send(candidate, new Message(Kind.REQUEST_VOTE_REPLY, term, data).accepted(true));
+ * }</pre>
  */
 public final class Host {
   final SimulatedClock time;

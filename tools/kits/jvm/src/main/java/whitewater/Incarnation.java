@@ -63,10 +63,12 @@ final class Incarnation {
     return run(() -> deliver(event));
   }
 
+  /** Moves the clock to the event's time, and calls the server's method for that kind of event. */
   private void deliver(Frame frame) throws Exception {
     final Event event = Event.values()[(int) frame.number()];
     final int peer = (int) frame.number();
     host.time.set(frame.number());
+    final boolean isJoint = peer == 1; // in a change of members, that field is a flag
     long id = frame.number();
     Frame data = frame.nested();
     host.applyDelayMicros = frame.number();
@@ -75,8 +77,8 @@ final class Incarnation {
       case SAVED -> disk.saved(id, task -> host.timers.add(0, task));
       case PROPOSE -> server.propose(id, data.rest());
       case READ -> server.read(id);
-      case CHANGE_MEMBERS -> server.changeMembers(data.list(Member::read), peer == 1);
-      case CHANGE_STEP -> server.changeStep(data.list(Change::read), peer == 1);
+      case CHANGE_MEMBERS -> server.changeMembers(data.list(Member::read), isJoint);
+      case CHANGE_STEP -> server.changeStep(data.list(Change::read), isJoint);
       case TRANSFER_LEADERSHIP -> server.transferLeadership(peer);
       case SNAPSHOT_TAKEN -> server.snapshotTaken(id, data.rest());
       case SHUT_DOWN -> server.shutDown();
@@ -97,6 +99,10 @@ final class Incarnation {
     }
   }
 
+  /**
+   * Does the work, and then runs tasks until none is due. A leader may commit in one task and step
+   * down in the next, so a changed status is reported before each task.
+   */
   private Frame runUntilIdle(Work work) throws Exception {
     work.run();
     for (int tasks = 0; !guard.hasEnded(); tasks++) {

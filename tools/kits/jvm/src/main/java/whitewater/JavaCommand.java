@@ -23,8 +23,7 @@ record JavaCommand(Class<?> main) {
   String saveIn(Path folder, List<String> flags) throws IOException {
     List<String> words = new ArrayList<>(flags);
     words.addAll(List.of("-cp", String.join(File.pathSeparator, classPath())));
-    words.replaceAll(
-        word -> '"' + word.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n") + '"');
+    words.replaceAll(JavaCommand::argumentFileWord);
     Path file = Files.write(folder.resolve("java.args"), words);
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return String.join(" ", shellWord(java), shellWord("@" + file), shellWord(main.getName()));
@@ -59,6 +58,11 @@ record JavaCommand(Class<?> main) {
     } catch (URISyntaxException e) {
       return url.getPath(); // File.toURL doesn't escape a space
     }
+  }
+
+  /** Quotes a word for a file of arguments, in which java reads backslashes as escapes. */
+  private static String argumentFileWord(String word) {
+    return '"' + word.replaceAll("[\\\\\"]", "\\\\$0").replace("\n", "\\n") + '"';
   }
 
   private static String shellWord(String word) {

@@ -43,6 +43,10 @@ public final class Message {
     FETCH
   }
 
+  // The values of `accepted` on the wire. 0 means that the adapter hasn't said.
+  private static final int ACCEPTED = 1;
+  private static final int REJECTED = 2;
+
   private final Kind kind;
   private final long term;
   private final byte[] data;
@@ -56,7 +60,7 @@ public final class Message {
   private long chunkEnd;
   private long snapshotSize;
   private long afterSave;
-  private int isRetransmission;
+  private boolean isRetransmission;
   private Supplier<String> text = () -> "";
 
   /** Creates a message with the term that it carries, and its data in any encoding. */
@@ -68,7 +72,7 @@ public final class Message {
 
   /** Says whether a reply grants the vote, or accepts the entries. */
   public Message accepted(boolean isAccepted) {
-    accepted = isAccepted ? 1 : 2;
+    accepted = isAccepted ? ACCEPTED : REJECTED;
     return this;
   }
 
@@ -116,7 +120,7 @@ public final class Message {
    * last started.
    */
   public Message retransmission() {
-    isRetransmission = 1;
+    isRetransmission = true;
     return this;
   }
 

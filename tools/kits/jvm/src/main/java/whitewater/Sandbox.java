@@ -56,6 +56,10 @@ final class Sandbox implements Hooks.Simulation {
     return Guard.misused(problem, remedy);
   }
 
+  /**
+   * Records a new exception that no correct library throws, even if the library then catches it.
+   * Also records the failure of an async task, which its future would hide.
+   */
   @Override
   public void created(Throwable thrown) {
     boolean isFault =

@@ -8,6 +8,11 @@ import whitewater.internal.Frame;
 /**
  * A write to the {@link Disk}, which takes effect as a whole or not at all. Saves become durable in
  * order. Within one, the snapshot comes first, then the compaction, and then the entries.
+ *
+ * <pre>{@code
+ * long id = disk.save().append(index, entries).key("commit", commit).begin();
+ * host.send(leader, acknowledgement.afterSave(id));
+ * }</pre>
  */
 public final class Save {
   private final DiskState disk;

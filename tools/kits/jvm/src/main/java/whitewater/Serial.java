@@ -7,7 +7,14 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.Serializable;
 
-/** Java's serialization, for a library whose messages have no encoding of their own. It is slow. */
+/**
+ * Java's serialization, for a library whose messages have no encoding of their own. It is slow. A
+ * value that can't be encoded or decoded counts as a mistake in the adapter.
+ *
+ * <pre>{@code
+ * Rpc copy = Serial.decode(Serial.encode(rpc), Rpc.class);
+ * }</pre>
+ */
 public final class Serial {
   private Serial() {}
 

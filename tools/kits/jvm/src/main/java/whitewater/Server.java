@@ -8,6 +8,14 @@ import java.util.function.Consumer;
  * acts through its {@link Host}. A plain Raft needs {@link #receive}, {@link #propose}, and {@link
  * #status}.
  *
+ * <pre>{@code
+ * public void propose(long id, byte[] command) {
+ *   if (!node.submit(command)) {
+ *     host.refuse(id, node.leader());
+ *   }
+ * }
+ * }</pre>
+ *
  * <p>An exception ends the server, and is a finding, in these cases:
  *
  * <ul>

@@ -5,13 +5,36 @@
  * {@link whitewater.Server}. Each start of a server gets a {@link whitewater.Host}, which is its
  * disk, network, and clock. {@link whitewater.Search} runs the adapter from a test.
  *
+ * <p>This is a whole adapter, for a cluster of one server:
+ *
  * <pre>{@code
- * public final class Adapter implements Server {
+ * public final class Alone implements Server {
+ *   private final Host host;
+ *   private final Disk disk;
+ *
  *   public static void main(String[] arguments) {
- *     Raft.named("mine", "1.0").supports(Supports.PRE_VOTE).serve(Adapter::new);
+ *     Raft.named("alone", "1.0").serve(Alone::new);
  *   }
  *
- *   Adapter(Host host) { ... }
+ *   Alone(Host host) {
+ *     this.host = host;
+ *     disk = host.disk();
+ *     disk.save().vote(disk.term() + 1, host.start().id()).sync();
+ *     long index = 0;
+ *     for (Entry entry : disk.entries()) {
+ *       host.apply(++index, entry.command());
+ *     }
+ *   }
+ *
+ *   public void propose(long id, byte[] command) {
+ *     long index = disk.lastIndex() + 1;
+ *     disk.save().append(index, List.of(Entry.command(disk.term(), command))).sync();
+ *     host.apply(index, command);
+ *   }
+ *
+ *   public Status status() {
+ *     return new Status(Role.LEADER, disk.term()).commitIndex(disk.lastIndex());
+ *   }
  * }
  * }</pre>
  *

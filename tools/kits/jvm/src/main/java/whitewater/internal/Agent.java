@@ -54,6 +54,10 @@ public final class Agent implements ClassFileTransformer {
     inJdk("java/time/Clock$SystemClock.currentInstant()", "currentInstant", clocks);
   }
 
+  /**
+   * Lets the JDK's generators draw from the running server, unless their user has given them a
+   * seed. {@link Hooks} explains how it recognizes a Random without one.
+   */
   private void redirectRandomness() {
     String atomic = "java/util/concurrent/atomic/AtomicLong";
     inJdk("java/util/Random.seedUniquifier()", "noSeed", "util/Random");
@@ -88,11 +92,13 @@ public final class Agent implements ClassFileTransformer {
     everywhere("java/lang/Object.wait(J)", "waitAtMost");
   }
 
+  /** Redirects a member in all libraries, and in these classes of the JDK. */
   private void everywhere(String member, String hook, String... classesOfJdk) {
     inLibraries.put(member, hooks.get(hook));
     inJdk(member, hook, classesOfJdk);
   }
 
+  /** Redirects a member only in these classes of the JDK. Their names leave out "java/". */
   private void inJdk(String member, String hook, String... classes) {
     for (String type : classes) {
       String name = type.startsWith("sun/") ? type : "java/".concat(type);

@@ -55,15 +55,21 @@ final class ClassFile {
           + "3311043355";
 
   private static final int CONSTANT_COUNT_OFFSET = 8;
+  // An attribute begins with its name and its length. In "Code", the sizes of the stack and of the
+  // locals follow, then the length of the instructions, and then the instructions (§4.7.3).
+  private static final int ATTRIBUTE_LENGTH_OFFSET = 2;
+  private static final int ATTRIBUTE_HEADER_SIZE = 6;
+  private static final int CODE_LENGTH_OFFSET = 10;
+  private static final int CODE_OFFSET = 14;
 
   private final ByteBuffer file;
-  private final int[] constants;
+  private final int[] constants; // the offset of each constant in the file, by its index
   private final ByteArrayOutputStream result = new ByteArrayOutputStream();
   private final DataOutputStream out = new DataOutputStream(result);
-  private final Map<Integer, Integer> replacements = new HashMap<>();
+  private final Map<Integer, Integer> replacements = new HashMap<>(); // constants, by index
   private int constantCount;
-  private int afterConstructors;
-  private int copied;
+  private int afterConstructors; // the constant of the method that constructors must call, or 0
+  private int copied; // the bytes of the file before this offset are in the result
 
   /** A static method that takes and leaves the same on the stack as what it replaces. */
   record Target(String owner, String name, String descriptor) {
@@ -74,6 +80,7 @@ final class ClassFile {
     }
   }
 
+  /** Finds the offset of each constant, and stops reading after the last one. */
   ClassFile(byte[] bytes) {
     file = ByteBuffer.wrap(bytes.clone()).position(CONSTANT_COUNT_OFFSET);
     constantCount = file.getChar();
@@ -127,7 +134,8 @@ final class ClassFile {
   /** Returns the UTF8 constant whose index is stored at this offset. */
   private String textAt(int offset) {
     int constant = constants[file.getChar(offset)];
-    return new String(file.array(), constant + 3, file.getChar(constant + 1), StandardCharsets.ISO_8859_1);
+    return new String(
+        file.array(), constant + 3, file.getChar(constant + 1), StandardCharsets.ISO_8859_1);
   }
 
   private int addMethod(Target target) throws IOException {
@@ -161,13 +169,14 @@ final class ClassFile {
     }
   }
 
+  /** Reads past the fields or the methods, which have one format, and rewrites their code. */
   private void rewriteMembers() throws IOException {
     for (int members = file.getChar(); members > 0; members--) {
       String name = textAt(file.position() + 2);
       skip(6); // the flags, the name, and the type
       for (int attributes = file.getChar(); attributes > 0; attributes--) {
         int attribute = file.position();
-        skip(6 + file.getInt(attribute + 2));
+        skip(ATTRIBUTE_HEADER_SIZE + file.getInt(attribute + ATTRIBUTE_LENGTH_OFFSET));
         if (textAt(attribute).equals("Code")) {
           rewriteCode(attribute, name);
         }
@@ -177,8 +186,8 @@ final class ClassFile {
 
   /** Rewrites the attribute with a method's instructions (§4.7.3). */
   private void rewriteCode(int attribute, String method) throws IOException {
-    int code = attribute + 14;
-    int end = code + file.getInt(code - 4);
+    int code = attribute + CODE_OFFSET;
+    int end = code + file.getInt(attribute + CODE_LENGTH_OFFSET);
     for (int instruction = code; instruction < end; instruction += length(code, instruction)) {
       int opcode = opcodeAt(instruction);
       boolean isUse = opcode == GETSTATIC || opcode == INVOKEVIRTUAL || opcode == INVOKESTATIC;
@@ -187,9 +196,11 @@ final class ClassFile {
       }
     }
     if (afterConstructors != 0 && method.equals("<init>") && opcodeAt(end - 1) == RETURN) {
-      int added = 4;
-      file.putInt(attribute + 2, file.getInt(attribute + 2) + added);
-      file.putInt(code - 4, end - code + added);
+      // The call goes right before the last instruction, so a jump to that now reaches the call.
+      int added = 4; // one byte for ALOAD_0, and three for INVOKESTATIC
+      int attributeLength = file.getInt(attribute + ATTRIBUTE_LENGTH_OFFSET);
+      file.putInt(attribute + ATTRIBUTE_LENGTH_OFFSET, attributeLength + added);
+      file.putInt(attribute + CODE_LENGTH_OFFSET, end - code + added);
       copyUpTo(end - 1);
       out.write(ALOAD_0);
       out.write(INVOKESTATIC);
@@ -206,11 +217,18 @@ final class ClassFile {
     return replacement != 0;
   }
 
+  /**
+   * Returns the size of the instruction at this offset, in a method that begins at {@code code}.
+   */
   private int length(int code, int instruction) {
+    // The table of a switch is aligned to four bytes. After its default, a TABLESWITCH has its
+    // lowest key, its highest key, and a jump for each key. A LOOKUPSWITCH has a count, and that
+    // many pairs of a key and a jump.
     int table = instruction + 4 - (instruction - code) % 4;
+    int toTable = table - instruction;
     return switch (opcodeAt(instruction)) {
-      case TABLESWITCH -> table - instruction + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
-      case LOOKUPSWITCH -> table - instruction + 8 + 8 * file.getInt(table + 4);
+      case TABLESWITCH -> toTable + 16 + 4 * (file.getInt(table + 8) - file.getInt(table + 4));
+      case LOOKUPSWITCH -> toTable + 8 + 8 * file.getInt(table + 4);
       case WIDE -> opcodeAt(instruction + 1) == IINC ? 6 : 4;
       default -> LENGTHS.charAt(opcodeAt(instruction)) - '0';
     };

@@ -94,6 +94,10 @@ public final class Logging implements InvocationHandler {
     return level >= LOWEST_LEVEL && Hooks.isSimulating() && Hooks.simulation().isRecorded();
   }
 
+  /**
+   * Handles a call such as {@code logger.info(pattern, values)}. Formats the line only if the trace
+   * shows it, but reports the exceptions of an error in every run, because they may be findings.
+   */
   private static void log(int level, Method method, Object[] arguments) {
     if (level == ERROR ? !Hooks.isSimulating() : !isShown(level)) {
       return;
@@ -114,6 +118,7 @@ public final class Logging implements InvocationHandler {
     }
   }
 
+  /** Puts the values into the pattern's {@code {}}, as SLF4J does. Appends a further exception. */
   private static String format(String pattern, Object[] values) {
     var line = new StringBuilder();
     int copied = 0;

@@ -64,7 +64,8 @@ public final class Stack {
   }
 
   private static Stream<StackTraceElement> ofUser(Throwable thrown) {
-    return Stream.of(thrown.getStackTrace()).filter(frame -> !frame.getClassName().matches(JDK_OR_KIT));
+    return Stream.of(thrown.getStackTrace())
+        .filter(frame -> !frame.getClassName().matches(JDK_OR_KIT));
   }
 
   /** Names a lambda after the method around it, because its number changes with any edit. */
