@@ -16,14 +16,17 @@
 //    WW_NEEDS_SAVES_FIRST moves the saves of a call before its other actions.
 // 2. A blocking save pauses the playback until it is durable. A background save (one with an ID)
 //    doesn't. A message that names such a save in `after_save` is held back until the save is
-//    durable, but the actions after that message go on.
+//    durable, but the actions after that message go on. With WW_NEEDS_BLOCKING_WRITES, saves with
+//    IDs block, too.
 // 3. A slow state machine pauses the playback once for each call, before the first command, unless
 //    the adapter applies late by itself.
 // 4. The simulator takes actions in batches (Effects), and runs each batch in a fixed order: saves,
 //    messages, a restored snapshot, applied entries, refusals, and answers to reads. An action that
 //    would come too early in that order begins a new batch, at the same instant.
 // 5. Until the last action is played, arriving events queue up in the Guest, and timers don't fire.
-//    Each queued event then gets a call and a playback of its own.
+//    Each queued event then gets a call and a playback of its own. But WW_SAVED overtakes the
+//    queue. So does an early snapshot, which has waited for the server to apply its last entry. A
+//    queued membership request is dropped if the configuration has changed since it arrived.
 // 6. Log lines, warnings, and stalls aren't recorded. They take effect during the call, so the
 //    trace has a log line even if a crash prevents the action before it.
 //

@@ -8,20 +8,25 @@
 // of these steps that applies decides:
 //
 // 1. Known. The failure has the cause of one that the project lists as known, and that still fails
-//    (known_causes.hpp). The caller takes such failures out, so the base never sees them.
+//    (known_causes.hpp). The caller takes such failures out, so the base never sees them. But a
+//    cause doesn't cover random runs while they have it over 2.5 times as often as when it was
+//    saved, if that rise is statistically significant.
 // 2. New, without a comparison. It is a kept failure that had been fixed, or its verdict makes a
 //    comparison meaningless, as `nondeterministic` and `internal_error` do.
 // 3. Old. The base has a finding with that ID when it runs the same seed, at whatever event.
 // 4. Otherwise, the failure is a suspect, and both versions run its scenario with other seeds. Each
 //    seed adds 1 to the suspect's score if the change has the failure, and subtracts 4 if the base
-//    has it. If both have it, that makes -3. At -6, the suspect is old. At 12, it is new, and so
-//    it is if the scores of all suspects with its ID add up to that. Many suspects mean many
-//    chances of a false alarm, so the 12 becomes 13 for two or three suspects, 14 for four to
-//    seven, and so on. A seed adds nothing if the base ended in another failure before the time of
-//    the change's finding, because the base may have the bug, too. A rare suspect is also old as
-//    soon as the base has it with the original seed and slightly longer delays.
-// 5. When the budget of events is spent, an open suspect with a negative score is old. It is new if
-//    another suspect with its ID is new, and the base has never had that ID. All other suspects
+//    has it. If both have it, that makes -3. At -6, the suspect is old. At 12, it is new. If the
+//    scores of all suspects with one ID add up to 12, only the suspect whose seed completes the sum
+//    becomes new, and the others wait for step 5. Many suspects mean many chances of a false alarm,
+//    so the 12 becomes 13 for two or three suspects, 14 for four to seven, and so on.
+//    decide_blatant() demands at least 15, because it doesn't know their number yet. A seed adds
+//    nothing if the base ended in another failure before the time of the change's finding, because
+//    the base may have the bug, too. A rare suspect is also old as soon as the base has it with the
+//    original seed and slightly longer delays.
+// 5. When the budget of events is spent, any undecided suspect is new if another suspect with its
+//    ID is new, and the base has never had that ID. This requires that the base can run its
+//    scenario. Otherwise, an undecided suspect with a negative score is old. All other suspects
 //    stay unattributed, which by default doesn't fail the test.
 //
 // The base's failures weigh four times as much, because blaming a correct change is the worse

@@ -14,20 +14,24 @@
 //
 // A shorter run may fail because of another bug, or because its scenario is wrong. So a candidate
 // counts as the same failure, and replaces the best scenario, only if all of this is true:
-//  - Its first finding has the same verdict and the same ID. The time, the servers, the seed, and
-//    the sentence may all differ.
+//  - Its reported finding has the same verdict and the same ID. That finding sets the run's
+//    verdict, and need not be the earliest. Among violations, it is the first broken property or,
+//    if there is none, the first broken rule. The time, the servers, the seed, and the sentence may
+//    all differ.
 //  - Its gravest finding with that ID is no less severe. Harm is worse than a hazard, which is
-//    worse than advice. At equal gravity, a finding about a write is worse than one about a read.
-//    A more severe candidate is accepted, and then sets the bar for all later ones.
+//    worse than advice. At equal gravity, a finding is milder if its lost or endangered entry holds
+//    a read, because no data is at stake. A more severe candidate is accepted, and then sets the
+//    bar for all later ones.
 //  - If it has a hazard (a broken rule of Raft), its earliest one has the ID of the first hazard
 //    that the shrinker has accepted. A candidate without any hazard passes this test.
 //  - No server returns with an empty or older disk, unless one does in the best scenario, too. Any
 //    Raft can lose data then.
 //  - It has the same mark, if the caller gave a function for marks, such as the earliest symptom.
 //  - It shows a client's wrong answer, once the shrinker has reached one for a lost write.
-//  - If the finding is a failed step, the candidate doesn't fail a correct Raft. To find out, the
-//    shrinker runs it on our own Raft without any planted bug. If that fails with the same ID, the
-//    candidate is rejected, unless the best scenario fails our Raft in that way, too.
+//  - If the finding is a failed step, our own Raft doesn't report the same ID first. To find out,
+//    the shrinker runs the candidate on our Raft, with the candidate's seed and without any planted
+//    bug. Other failures of that run don't count, and no other seed is tried. The rule doesn't
+//    apply if the best scenario fails our Raft in that way, too.
 //
 // An example of the last rule. A library never repairs a follower that has restarted:
 //

@@ -17,17 +17,23 @@
 //
 // Then it decides about each change, oldest first:
 //
-// 1. A change of a name or a size survives exactly if the journal has it. So if one survives, all
-//    earlier ones do, in whichever file. It saves no data. Only Model::posix may lose a name that
-//    the journal has, and then also the later changes of the same name or file.
+// 1. A change of a name or a size survives if the journal has it, and is lost otherwise. So if one
+//    survives, all earlier ones do, in whichever file. It saves no data. There are two exceptions.
+//    A lost truncation may still zero the rest of the block in which it cuts the file. And
+//    Model::posix may lose a change of a name that the journal has, but never one of a size. It
+//    then also loses the later name changes that concern the same name or file, or that remove a
+//    folder, replace one, or move one to another folder.
 // 2. An overwrite of bytes that the durable file has doesn't need the journal. Each of its sectors
-//    is written back by chance. A sector that misses one write also misses all later ones.
+//    is written back by chance. A sector that misses one write also misses all later ones. But the
+//    overwrite is lost if an earlier, lost truncation had freed its block.
 // 3. An append, or a write into a hole, needs the journal. If the journal lacks it, the file
-//    doesn't grow. If the journal has it, its block is written back whole by chance. If that fails,
-//    a coin decides whether the file grows anyway, which leaves zeros. So does a later block that
-//    survives. Rule 2 still applies to a block that the durable file already has.
+//    doesn't grow. If the journal has it, its block is written back whole by chance, unless that
+//    block has missed an earlier write. If it isn't written back, a coin decides whether the file
+//    grows anyway, which leaves zeros. So does a later block that survives. Rule 2 still applies to
+//    a block that the durable file already has.
 // 4. A write whose sync has failed is lost, even in the style `keeping`, and even if a later sync
-//    has succeeded. Only another write to its block gives it a new chance.
+//    has succeeded. Only another write to its block, or a truncation within that block, gives it a
+//    new chance.
 // 5. At the end, each file without a path is gone, with all its data.
 //
 // For example, n1 has synced the files `meta` (1,024 bytes), `log` (4,096 bytes), and `old`. It

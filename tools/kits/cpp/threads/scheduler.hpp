@@ -11,22 +11,26 @@
 //    at random from all that can, so the order in which they became ready means nothing. Then it
 //    asks Whitewater for a tick at the earliest time at which a blocked thread wakes.
 // 2. Computing takes no simulated time. The clock moves only between events.
-// 3. A thread loses control only if it blocks (for a mutex, a condition, a socket, a save, or a
-//    sleep), ends, or reaches a *place*. A place is a call of interrupt(): just before the thread
-//    takes a mutex or a read-write lock, or reads a clock, just after it wakes another, and after a
-//    failed attempt such as a try_lock(). Plain reads and writes, even of atomics, are no places.
-//    So a race between two of those stays hidden.
+// 3. A thread loses control if it blocks (for a mutex, a condition, a socket, a save, or a sleep),
+//    ends, or reaches a *place*. The only other case is the forced sleep of rule 6. A place is a
+//    call of interrupt(). One comes just before the thread locks a mutex or a read-write lock, or
+//    reads a clock. One comes after every futex wake, even if that wakes no thread, and after a
+//    failed attempt such as a try_lock(). A successful try_lock() isn't a place. Neither are plain
+//    reads and writes, even of atomics, so a race between two of those stays hidden.
 // 4. At a place, the seed decides whether the thread goes on, yields, or stalls. A thread that
 //    *yields* can still run, so the driver may draw it again at once. A thread that *stalls* sleeps
 //    for a random time, and keeps all locks that it holds. A failed attempt always yields, unless
 //    the seed asks for a stall there.
 // 5. After a stall, its place rests for ten times the stall's duration. No thread stalls there
 //    meanwhile. Otherwise, a hot lock would stall so often that a correct leader looks cut off.
+//    Each call site rests by itself. But all futex wakes and all failed attempts in system calls
+//    count as one place, which also covers sched_yield() and the C library's own clock reads.
 // 6. By rule 2, a loop that polls would stop the clock forever. So all threads share a budget of
 //    4,000 places for each event, in which a failed attempt counts as 100. Once the budget is used
-//    up, each thread that reaches a place sleeps for 1 ms, even one that doesn't poll. A loop with
-//    no place at all never gives up control. After some seconds of real computing, endings.cpp
-//    reports it as an endless loop.
+//    up, each thread that reaches a place sleeps for 1 ms, even one that doesn't poll. A call of
+//    poll(), select(), or epoll_wait() costs 10, and may force that sleep even if a descriptor is
+//    ready. A loop with no place and no such call never gives up control. After some seconds of
+//    real computing, endings.cpp reports it as an endless loop.
 //
 // An example shows why yields aren't enough. n1's handler for vote requests locks a mutex, sees
 // that the vote is free, and unlocks. Then it locks again, and votes.
@@ -40,7 +44,8 @@
 // If A had only yielded, it would have finished at 100 ms, before the second request arrived.
 //
 // Whenever a thread has lost control, the driver reads the server's status. No thread is running
-// then, so status() meets no places, and ends the run if it blocks.
+// then, so status() meets no places. It ignores locks, even those that a thread holds. Any other
+// wait in status() ends the run.
 #pragma once
 
 #include <pthread.h>
