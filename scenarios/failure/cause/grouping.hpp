@@ -3,7 +3,7 @@
 // A search may fail 500 times for three bugs, and a user wants three reports. The finding that sets
 // a run's verdict can't tell the bugs apart: one unsaved vote ends as two leaders in one run, and
 // as a lost write in the next. So failures are compared by their symptom, the ID of their earliest
-// finding. Failures with different symptoms never share a cause.
+// finding. Failures with different symptoms are never in the same group.
 //
 // One symptom may still have several causes, so each run also has ingredients (ingredients.hpp).
 // Features, such as a snapshot or a learner, and options that differ from their defaults can tell
@@ -33,9 +33,11 @@
 //
 // A group's cause is its symptom, and the ingredients that all its runs and its shrunk example
 // share. The first cause above needs a snapshot, but no learner, because some of the 70 have none.
-// An option at its default counts only if at least 16 runs share it. `whitewater keep` saves the
-// cause. A later failure has that cause if it has the symptom, and each feature and option that the
-// cause needs (has_cause() in cause.hpp). Its further features and its circumstances don't matter.
+// An option at its default counts only if the group has at least 16 runs. If more than three
+// options differ from their defaults, none of those counts, because shrinking probably ended early.
+// `whitewater keep` saves the cause. A later failure has that cause if it has the symptom, and each
+// feature and option that the cause needs (has_cause() in cause.hpp). Its further features and its
+// circumstances don't matter.
 //
 // This is a heuristic. Two bugs with the same symptom and features look like one, and a bug that
 // either of two features can trigger looks like two.

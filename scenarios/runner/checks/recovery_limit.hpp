@@ -42,7 +42,7 @@ enum class Patience : std::uint8_t {
 //    that brings progress (RecoveryClients::relieve_cluster);
 //  - with Patience::generous, four usual limits plus twice the simulated time before the recovery.
 //    A Raft that triples its pause after each failure may now sleep for twice as long as it failed.
-// A run is generous unless advice fails it. By default, that is so for other Rafts, but not ours.
+// A run gets the generous limit unless advice fails it. By default, advice fails only our own Raft.
 //
 // Say the faults are repaired at 10 s, with the defaults and no other excuse. Our Raft must have
 // recovered by 10 + 12 = 22 s. Another Raft has until 10 + 12 + 4 * 12 + 2 * 10 = 90 s. If it needs
@@ -58,7 +58,7 @@ enum class Patience : std::uint8_t {
 //
 // Say such a Raft elects a leader at 11 s, and then nothing rises. The longest log has 20 entries,
 // and the lowest commit index is 15. It fails at 11 + 12 + 5 * 0.064 = 23.32 s, instead of 90 s.
-// While it makes progress, however slowly, it keeps the whole time, but never gets more than that.
+// If it makes progress at least every 12 s, it has until 90 s, but progress never gives it longer.
 class RecoveryLimit {
   public:
     // Starts now, before the faults are repaired. `cluster` must outlive this object.

@@ -4,17 +4,19 @@
 // With --base, a failure should fail the test only if the change has brought it. ChangeTriage
 // (scenarios/failure/triage) decides that, but it needs further runs, and some verdicts come only
 // after the search. The pipeline can't take a count back. Yet a blatant bug should be announced
-// within seconds, and a test that is killed must lose no failure. So this stage works as follows.
+// within seconds, and a test that is killed should leave its suspects on disk. So this stage works
+// as follows.
 //
-// A run first loses its known failures. If no failure is left, it goes to the pipeline at once.
-// Otherwise it is held, while later runs go past it. The base repeats the waiting failures in a
-// batch, with the same seeds. That happens at once if one has an ID that comes up for the first
-// time, and otherwise at the 24th run, counted from the first that waits. After each batch, and
-// after the search, each held failure is one of these:
+// A run first loses its known failures. If no failure is left, if one is new from the start, or if
+// there is no base, it goes to the pipeline at once. Otherwise it is held, while later runs go past
+// it. The base repeats the waiting failures in a batch, with the same seeds. That happens at once
+// if one has an ID that comes up for the first time, and otherwise at the 24th run, counted from
+// the first that waits. After each batch, and after the search, each held failure is one of these:
 //
 //   - new: settled. A kept failure that is back, or a mistake in a scenario, is new from the start.
-//   - old: settled, unless it has led to further findings in its run. Those are compared only after
-//     the search, and a new one among them still makes the failure new.
+//   - old: settled, unless it has led to further findings in its run. A finding that has followed
+//     at least three failures is compared after the search. If it proves new, it may still make the
+//     failure new.
 //   - unattributed, a suspect: not settled until the search and the last comparisons have ended.
 //
 // A held run goes to the pipeline as soon as one of its failures is new, or all are settled. It

@@ -14,8 +14,10 @@
 //    Nobody is blamed for an omission if that is less than 2 s, if a server is still paused or has
 //    a bad disk or clock, or if messages are still being damaged.
 // 3. The first half of the stall is the servers' time to act. A server is blamed only if it had
-//    reason to act before the middle, and still hasn't at the end. A message counts as ignored only
-//    if it came at least three times during the stall, and at least twice in the second half.
+//    reason to act before the middle, and still hasn't at the end. A peer's requests count as
+//    unanswered only if at least three came during the stall, and at least two in the second half.
+//    Other rules need no repetition, such as the one for a leader that never commits what a
+//    majority has stored.
 // 4. If the server that leads at the end was elected before the middle, the rules follow its
 //    entries through sending, acknowledging, committing, and applying. If that blames nobody, they
 //    follow the requests of clients. Without such a leader, they follow the elections.

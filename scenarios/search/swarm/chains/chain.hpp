@@ -18,23 +18,23 @@
 //
 // A chain first elects a leader, and then has 4, 10, 40, 60, or 100 rounds. A round is: perhaps a
 // freeze; in most chains, a short wait for a leader; one operation; perhaps a read; and a random
-// pause. An operation is a write, an election, a transfer, a change of members, a snapshot, a quick
-// reboot, or a few steps that combine those. A freeze holds, drops, or repeats messages, slows a
-// disk or a state machine, stops a clock, or pauses or isolates a server. It ends by itself, and
-// the next step doesn't wait for that, so several freezes may overlap.
+// pause. A typical operation is a write, an election, a transfer, a change of members, a snapshot,
+// a quick reboot, or a few steps that combine those. A freeze holds, drops, or repeats messages,
+// slows a disk or a state machine, stops a clock, or pauses or isolates a server. It ends by
+// itself, and the next step doesn't wait for that, so several freezes may overlap.
 //
 // All times derive from the trip, the time to replicate an entry: two of the longest latencies,
 // and the longest save. With 3 ms and 5 ms, a trip is 11 ms. The pace, which is the mean pause, is
 // 30% to 120% of a trip; say 70%, or 7.7 ms. Each chain also has a span of 4, 12, or 25 operations.
 // With 12, a typical freeze lasts 12 * (11 + 7.7) = 224 ms, and each one gets 50% to 200% of that.
 // The shortest election timeout is only 3, 6, or 12 trips, here 33 to 132 ms, unless the user has
-// fixed it. So slower links stretch a whole chain, and its operations overlap in the same way. If
-// a Raft needs a longer timeout, the chain slows the links and disks to match.
+// fixed it or the heartbeat. So slower links stretch a whole chain, and its operations overlap in
+// the same way. If a Raft needs a longer timeout, the chain slows the links and disks to match.
 //
 // In the steps above, n2 leads, and the replies to appends can't reach n3 for 240 ms. That is
 // harmless until the transfer makes n3 the leader. Then n3 appends, hears no reply, and may be
 // deposed and elected again. When the freeze ends, it gets all held replies, perhaps from an
-// earlier term, or from servers that are no longer members. A Raft that counts those commits an
+// earlier term, or from servers that are no longer members. A Raft that counts those may commit an
 // entry which no majority has.
 //
 // The whole text is drawn from the seed before the run, so nothing here knows the cluster's state.

@@ -13,17 +13,19 @@
 //
 // Crashes. Before each event, a worker notes its Activity in memory that the main process shares.
 // If it dies, the pool first reads the answers that it had sent. The first seed without an answer
-// then gets a Death as its outcome, and a new worker takes the rest of the batch. No answered seed
-// runs again. A Death becomes a failure of the Raft (death_finding.cpp), with one exception. A
-// SIGKILL that we didn't send probably means that memory ran out, so run_campaign() tries that seed
-// once more, alone. If it is killed again, it has no result, which is an internal error.
+// then gets a Death as its outcome, and a new worker takes the rest of the batch. The pool repeats
+// no answered seed, but run_campaign() may run a failed one again to confirm it. A Death becomes a
+// failure of the Raft (death_finding.cpp), with one exception. A SIGKILL that we didn't send
+// probably means that memory ran out, so run_campaign() tries that seed once more, alone. If it is
+// killed again, it has no result, which is an internal error.
 //
 // Hangs. The limits apply to one event, so a run may take any time while its events keep ending.
-// An event may use 10 s of processor time, or sleep for 3 s. Waiting for a free core is neither. A
-// program that the worker has started may use 60 s. At a limit, the pool kills the worker and its
-// programs, and goes on as after a crash. But a sleep may be the fault of a busy machine, so such a
-// seed gets a second try in a new worker, and only that one counts. A busy loop gets none. No limit
-// applies while a program starts, or while Whitewater judges a run that has ended.
+// An event may use 10 s of processor time, or sleep for 3 s. Waiting for a free core is neither.
+// The programs that the worker has started may use 60 s together. At a limit, the pool kills the
+// worker and its programs, and goes on as after a crash. But a sleep may be the fault of a busy
+// machine, so such a seed gets a second try in a new worker, and only that one counts. A busy loop
+// gets none. These limits don't apply while a program starts, or while Whitewater judges a run that
+// has ended.
 //
 // Signals. Ctrl-C reaches all processes at once, but workers ignore SIGINT, SIGTERM, and SIGHUP.
 // The main process sets a flag in the shared memory instead, and each run ends after its current
