@@ -23,7 +23,8 @@
 //! scenario's rates. The task still gets the result, and runs on to its next future of this crate,
 //! which is then pending even if it could be ready. A task that *yields* is ready again at once. A
 //! task that *stalls* waits for a drawn time, which no wake-up shortens, while the server's other
-//! tasks go on. A stall can also come before a turn. Futures of other crates bypass all this.
+//! tasks go on. Futures of other crates are never interrupted, but any task may stall before a
+//! turn.
 //!
 //! Since work takes no time, a task that is always ready would stop the clock. So after 2,000 turns
 //! and ready futures in one event, the next task stalls for 2 ms, even if the rates are 0. That

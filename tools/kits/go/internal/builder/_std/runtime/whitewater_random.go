@@ -4,7 +4,7 @@
 // before. But a logger runs only while recording, and a lazy initialization only in the first run
 // of a process. So such code must not shift any later choice, and neither may an address.
 //
-// Each start of a server has two generators, both seeded from the seed of that start:
+// The runtime gives each start of a server two generators, both seeded from that start's seed:
 //
 //   - `program` serves math/rand, math/rand/v2, crypto/rand, and the names of temporary files.
 //     rand.Seed has no effect. A source from rand.NewSource gives its usual numbers to the server
@@ -29,10 +29,11 @@
 // small map needs no list, because its slots don't depend on hashes. sync.Map always uses a list.
 //
 // For example, a leader assigns 20 peers to a map[*peer]bool. In one process, the first peer lies
-// at a lower address than the second, and in another process at a higher one. Both processes list
-// the keys in the order of their latest assignments, and apply the same shuffle, so both send their
-// heartbeats in the same order. A second loop right after the first gives that order again. After
-// the goroutine has slept, the shuffle is a new one.
+// at a lower address than the second, and in another process at a higher one. Both processes sort
+// the keys by their latest assignments, and apply the same shuffle, so both send their heartbeats
+// in the same order. A second loop in the same turn gives that order again, unless a select or a
+// timer has drawn from `choices` in between. After the goroutine has slept, the shuffle is a new
+// one.
 
 package runtime
 

@@ -8,10 +8,10 @@
 //
 // Steps. A step handles one event from Whitewater, such as a message, a finished save, or a tick.
 // The driver in package sim sets the clock to the event's time, and starts or wakes a goroutine for
-// the event. Then it repeats: fire the timers that are due (HasWork), and give a turn to a queued
-// goroutine that the seed chooses (RunOne). The step ends when the queue is empty and no timer is
-// due, so every goroutine is blocked or has ended. The driver then asks Whitewater for a tick at
-// the time of the earliest timer (Leave).
+// the event, unless that is only a tick. Then it repeats: fire the timers that are due (HasWork),
+// and give a turn to a queued goroutine that the seed chooses (RunOne). The step ends when the
+// queue is empty and no timer is due, so every goroutine is blocked or has ended. The driver then
+// asks Whitewater for a tick at the time of the earliest timer (Leave).
 //
 // Turns. A goroutine keeps its turn until it ends, calls runtime.Gosched, or blocks on a channel,
 // a select, a sleep, or a Mutex, RWMutex, Cond, or WaitGroup. Nothing else lets another one run:
@@ -27,9 +27,9 @@
 // Time. Computing takes no simulated time: time.Now gives the same reading throughout a step, and
 // even a sleep of 1 ns lasts until a later step. (Only under package whole does the clock creep
 // forward within a step: see Spend.) A loop that polls under a lock would thus never end its step.
-// So each 2,000th lock or channel operation of the library in one step first sleeps for 2 ms. A
-// loop without any such operation can't be interrupted. After 3 s of real computing, the run fails
-// with "a goroutine never blocks".
+// So each 2,000th lock operation, channel operation, or Gosched of the library in one step first
+// sleeps for 2 ms. A loop without any such operation can't be interrupted. After 3 s of real
+// computing, the run fails with "a goroutine never blocks".
 //
 // Choices. The seed also decides which ready case a select takes, the order of timers that are due
 // together, the order of maps, and all random numbers. whitewater_random.go explains those.
