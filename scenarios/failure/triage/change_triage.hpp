@@ -14,16 +14,20 @@
 // 2. New, without a comparison. It is a kept failure that had been fixed, or its verdict makes a
 //    comparison meaningless, as `nondeterministic` and `internal_error` do.
 // 3. Old. The base has a finding with that ID when it runs the same seed, at whatever event.
-// 4. Otherwise, the failure is a suspect, and both versions run its scenario with other seeds. Each
-//    seed adds 1 to the suspect's score if the change has the failure, and subtracts 4 if the base
-//    has it. If both have it, that makes -3. At -6, the suspect is old. At 12, it is new. If the
-//    scores of all suspects with one ID add up to 12, only the suspect whose seed completes the sum
-//    becomes new, and the others wait for step 5. Many suspects mean many chances of a false alarm,
-//    so the 12 becomes 13 for two or three suspects, 14 for four to seven, and so on.
-//    decide_blatant() demands at least 15, because it doesn't know their number yet. A seed adds
-//    nothing if the base ended in another failure before the time of the change's finding, because
-//    the base may have the bug, too. A rare suspect is also old as soon as the base has it with the
-//    original seed and slightly longer delays.
+// 4. Otherwise, the failure is a suspect, and both versions run its scenario with other seeds.
+//    - Each seed adds 1 to the suspect's score if the change has the failure, and subtracts 4 if
+//      the base has it. If both have it, that makes -3. A seed adds nothing if the base ended in
+//      another failure before the time of the change's finding, because it may have the bug, too.
+//    - At -6, the suspect is old. A rare suspect is also old as soon as the base has it with the
+//      original seed and slightly longer delays.
+//    - The suspect is new when a seed adds to its score, and either that score or the sum for all
+//      suspects with its ID has then reached the threshold. The other suspects with that ID get no
+//      further seeds, and wait for step 5. A decision is final, whatever later seeds show.
+//    - Many suspects mean many chances of a false alarm. So the threshold is 12 for one suspect, 13
+//      for two or three, 14 for four to seven, and so on. finish() counts them once, when it
+//      begins, and leaves out those that are new already.
+//    - During the search, decide_blatant() can only make a suspect new. It demands at least 15,
+//      because the number of suspects isn't known yet. If it gives up, its seeds don't count.
 // 5. When the budget of events is spent, any undecided suspect is new if another suspect with its
 //    ID is new, and the base has never had that ID. This requires that the base can run its
 //    scenario. Otherwise, an undecided suspect with a negative score is old. All other suspects
