@@ -79,6 +79,7 @@ const char* advice_for(std::string_view text) {
     if (has_several('='))
         return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
                "must be JSON or CSV";
+    // A line with a colon is more likely JSON, EDN, or a log with times than a table's header.
     if (line.find(':') == std::string_view::npos &&
         (has_several(',') || has_several(';') || has_several('\t')))
         return "a table; a history needs a header such as client,op,key,value,start,end, or "
@@ -92,6 +93,7 @@ const char* advice_for(std::string_view text) {
 // as after a title, the error says which lines to remove.
 Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
+    // Take the advice first, because the loop removes lines from `text`.
     const std::string advice = advice_for(text);
     for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
         text.remove_prefix(text.find('\n') + 1);
@@ -242,6 +244,8 @@ class InputsReader {
         inputs_.files.push_back(file);
         if (!format_ && is_blank_text(as_text(bytes))) {
             if (has_extension(file, ".trace")) return take_trace({}, file);
+            // A blank file may be an empty history or the log of a silent server. That depends on
+            // the other files, so take_blank_files() decides later.
             return blank_files_.push_back(file);
         }
         // With --format, the reader decides. One of several clients may then have an empty list.
@@ -251,13 +255,16 @@ class InputsReader {
         if (!format_ && is_server_log(as_text(bytes), options_.renamings)) {
             if (const auto problem = add_server_log(as_text(bytes), file, inputs_.logs, options_))
                 inputs_.errors.push_back(*problem);
+            // Keep the text, because try_groups() may read the log again.
             return logs_.push_back({as_text(inputs_.texts.emplace_back(std::move(bytes))), file});
         }
         if (!format_ && !linearizability::is_csv_history(as_text(bytes), options_.renamings)) {
+            // take_trace() reads a binary trace, and reports a file in no known format.
             if (!is_history(as_text(bytes))) return take_trace(bytes, file);
             if (only_resembles_history(as_text(bytes)))
                 return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         }
+        // A history refers to its text without copying it, so `inputs_` must own the bytes.
         const NamedText text{as_text(inputs_.texts.emplace_back(std::move(bytes))), file};
         const auto format_of_text = [&] {
             return format_ ? format_ : linearizability::detect_format(text.text);

@@ -106,6 +106,7 @@ void print_headline(const HistoryResult& result) {
              result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);
     else if (result.verdict() == scenarios::Verdict::vacuous)
+        // The times give the operations no order. The first of the notes below says why.
         print_out("vacuous           {}\n", subject);
     else if (result.verdict() == scenarios::Verdict::undecided)
         print_out("undecided         {}  {}\n", subject, undecided_text(verdict));
@@ -115,6 +116,7 @@ void print_headline(const HistoryResult& result) {
             result.verdict() == scenarios::Verdict::passed ? "linearizable" : "NOT LINEARIZABLE",
             subject, verdict.path);
     print_out("  {}\n", format_and_ignored_text(log));
+    // `parts` is empty unless several files were read as one history.
     if (!log.parts.empty() && !log.has_times)
         print_out(
             "  The events have no times, so each file follows the one before, and lines are "
@@ -183,8 +185,10 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
         line["failed_cas_given"] = verdict.failed_cas;
         line["edges"] = verdict.edges;
         if (!verdict.hint.empty()) line["hint"] = verdict.hint;
+        // The settled answers are at the end of `core`.
         const std::size_t listed = verdict.core.size() - verdict.settled;
         for (std::size_t i = 0; i < listed; ++i) {
+            // The log and the timeline's bars list the operations in the same order.
             const std::size_t index = verdict.core[i];
             const linearizability::Logged& logged = log.operations[index];
             const Place place = log.place_of(logged.call_line);
@@ -212,13 +216,13 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
         return;
     }
     std::error_code error;
-    const bool is_left = fs::is_regular_file(file, error);
-    if (is_left && !fs::remove(file, error))
+    const bool has_old_file = fs::is_regular_file(file, error);
+    if (has_old_file && !fs::remove(file, error))
         return print_unwritten(
             fmt::format("'{}' holds the linearization of another history and cannot be deleted: {}",
                         file, error.message()));
     print_err("whitewater: there is no linearization, so '{}' was {}\n", file,
-              is_left ? "deleted" : "not written");
+              has_old_file ? "deleted" : "not written");
 }
 
 // Judges `exact`, in which 7 and "7" differ. Unless that gives the same verdict, `log` gets its
@@ -267,11 +271,13 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
     // value means none.
     if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
+    // If the file has its own text for any time, an explanation quotes the times as written.
     for (const linearizability::Logged& operation : log.operations)
         log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
     const std::optional<Log> exact = unify_value_spellings(log, options);
     const TimelineOf timeline_of =
         options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
+    // Without any answer there is nothing to search, and the verdict will be vacuous.
     const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
                              has_ending(log, linearizability::Ending::fail);
     Result<LogVerdict> judged =
@@ -282,8 +288,11 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     }
     HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
     const LogVerdict& verdict = result.judged;
+    // Looking for doubts may repeat the search, and could only lead to undecided again.
     if (verdict.judgement != linearizability::Judgement::undecided)
         add_doubts(log, exact, options, result);
+    // Warn only if the lines should have been in order. That can't be expected of several files, of
+    // an etcd report, or of lines that each hold both a call and its end.
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
         !log.has_whole_operations && log.format != linearizability::Format::etcd_report)
         print_err(

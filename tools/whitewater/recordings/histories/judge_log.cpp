@@ -66,6 +66,7 @@ std::size_t failed_cas(const History& history, const Violation& violation) {
 // of that answer in the log.
 std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t culprit,
                                  const Deadline& deadline) {
+    // judge_store() has already converted this log, so the conversion can't fail.
     const History history = store_history(log, model).value();
     const Operation& wrong_answer = history.operations()[culprit];
     const Operation* failed_write =
@@ -73,6 +74,7 @@ std::string hint_at_failed_write(const Log& log, StoreModel model, std::size_t c
     if (failed_write == nullptr) return {};
     const auto index = static_cast<std::size_t>(failed_write - history.operations().data());
     Log retried_log = log;
+    // An operation that ends with `info` may take effect at any time after its call, or never.
     retried_log.operations[index].ending = Ending::info;
     const History retried_history = store_history(retried_log, model).value();
     const auto verdict = until(deadline.explanation(), [&](const SearchBudget& search) {
@@ -102,6 +104,7 @@ std::string advice_on(const History& history, const std::string& key) {
         const RequestView& request = operation.request;
         const Outcome outcome = operation.response.outcome;
         if (request.key != key) continue;
+        // `failed` is a cas that doesn't say what it found, unlike `failed_seeing`.
         has_silent_cas |= outcome == Outcome::failed;
         const bool may_have_written = outcome == Outcome::ok || outcome == Outcome::unknown;
         if (request.kind != Kind::get && may_have_written) written.push_back(request.argument);
@@ -143,8 +146,10 @@ Result<LogVerdict> judge_store(const Log& log, const JudgeOptions& options) {
     for (const OperationId id : result.violation->core) verdict.core.push_back(id.value - 1);
     for (const Edge& edge : result.violation->edges)
         verdict.edges.push_back(edge_text(history.value(), edge));
+    // A core begins with the wrong answer.
     const Operation& culprit = history.value().operations()[verdict.core.front()];
     verdict.hint = hint_at_failed_write(log, model, verdict.core.front(), deadline);
+    // If nobody gave an initial value, the store may not have been empty when recording began.
     if (!log.initial && verdict.hint.empty())
         verdict.hint = hint_at_start(log, model, culprit, deadline);
     if (const std::string knossos_hint = hint_at_knossos(log, culprit); !knossos_hint.empty())

@@ -77,8 +77,8 @@ std::string format_and_ignored_text(const Log& log) {
         ignored += fmt::format("{}{} (first: {})", ignored.empty() ? "" : ", ",
                                counted(count_of_kind(log, kind), kind), first_text(log, *first));
     }
-    const bool is_log = log.format == Format::etcd;
-    return fmt::format("read as {}; ignored {}", is_log ? "Jepsen's log" : log.format_name(),
+    const bool is_jepsen_log = log.format == Format::etcd;
+    return fmt::format("read as {}; ignored {}", is_jepsen_log ? "Jepsen's log" : log.format_name(),
                        ignored.empty() ? "nothing" : ignored);
 }
 

@@ -109,7 +109,7 @@ bool may_have_spellings(Log& log) {
             forms |= both_forms;
         else
             forms |= bare_form;
-        return false;
+        return false;  // this pass only reads
     });
     return forms_of_words == both_forms || forms_of_numbers == both_forms;
 }
@@ -132,11 +132,14 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
         const auto& [meaning, known] =
             *first_spellings.try_emplace(role + canonical_spelling(value), value).first;
         const bool differs = value.kind != known.kind || value.text != known.text;
+        // Two strings, such as "7" and "07", are certainly different values.
         if (differs && !(is_string(value, log) && is_string(known, log)))
             second_spellings.emplace(meaning, value);
         return false;
     });
     if (second_spellings.empty()) return std::nullopt;
+    // Keep the spellings apart in the copy: the string "7" stays, and the number 7 becomes the name
+    // `7 (number)`.
     Log exact = log;
     change_all(exact, [&](Datum& value, const std::string& role) {
         if (value.kind == Datum::Kind::text ||
@@ -156,6 +159,7 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
         if (second_spellings.contains(meaning)) value = first_spellings.at(meaning);
         return second_spellings.contains(meaning);
     });
+    // Only the copy gets this doubt. try_exact_spelling() moves it to `log` if the verdicts differ.
     const auto& [meaning, example] = *second_spellings.begin();
     const Place place = log.place_of(example.line);
     const std::string_view why = log.store->keep(

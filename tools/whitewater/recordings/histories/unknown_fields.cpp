@@ -25,8 +25,9 @@ bool is_seldom_switched(const Log& log, const UnknownField& field) {
     std::size_t switches = 0;
     for (const Logged& operation : log.operations) {
         const std::uint32_t value = field.values[operation.number];
-        const std::uint32_t previous =
-            value == 0 ? 0 : std::exchange(latest[operation.process], value);
+        if (value == 0) continue;  // this operation lacks the field
+        // `previous` is 0 for a client's first value, which is no switch.
+        const std::uint32_t previous = std::exchange(latest[operation.process], value);
         if (previous == value) continue;
         values.insert(value);
         if (values.size() > 2 || (previous != 0 && ++switches > most_switches)) return false;
@@ -79,9 +80,11 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
     for (auto& [value, operations] : parts) {
         part.operations = std::move(operations);
         renumber_events(part);
-        const bool is_plain = model == "kv" && part.operations[0].f == "txn";
+        // Transactions get the model "kv" only after judge_log() has rewritten them as plain
+        // operations, which it does only if no model is named. No part is empty.
+        const bool was_rewritten = model == "kv" && part.operations[0].f == "txn";
         const Result<LogVerdict> verdict =
-            judge_log(part, is_plain ? "" : model, deadline.rest(), TimelineOf::violations);
+            judge_log(part, was_rewritten ? "" : model, deadline.rest(), TimelineOf::violations);
         if (!verdict || verdict.value().judgement == Judgement::not_linearizable)
             return Judgement::not_linearizable;
         if (verdict.value().judgement == Judgement::undecided) worst = Judgement::undecided;
@@ -105,11 +108,15 @@ std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
     };
     const bool is_only_in_empty_reads = field.is_in_empty_read && !field.is_in_full_read;
     const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
+    // Say a read has its answer in "got":7, so that it seems to have found nothing. That can cause
+    // a violation, or let a history pass in which no read shows any value.
     if (is_only_in_empty_reads && !field.is_boolean && comes_with_answers &&
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
         return "may be what the operation read (--field result=NAME)";
     if (fails && marks_violating_operation(log, field, verdict))
         return "may change what the operation means";
+    // A part of the key must be known at the call. Splitting costs another search, so a history
+    // that passes is split only if the field looks like the name of a table.
     if (!field.is_of_calls || !(fails || is_seldom_switched(log, field))) return {};
     const auto when_split = judgement_when_split(log, field, verdict.model, budget);
     if (when_split == verdict.judgement) return {};

@@ -79,7 +79,9 @@ Diagnostic unsupported_model_error(const Log& log, const Logged& operation,
 // Returns the error for an operation that none of our models has. If it belongs to a well-known
 // workload of Jepsen, such as a counter, the error names the tool that can check it.
 Diagnostic no_model_error(const Log& log, const Logged& operation) {
+    // The table has spaces around each name, so only whole names match.
     const std::string name = fmt::format(" {} ", operation.f);
+    // Counters and sets both have "add", and the table lists it for counters. The reads decide.
     const bool is_set = operation.f == "add" && read_of_collection(log) != nullptr;
     for (const UnsupportedWorkload& workload : unsupported_workloads)
         if (workload.operations.find(name) != std::string_view::npos)
@@ -106,6 +108,7 @@ Result<std::string> model_of_store(const Log& log, StoreModel model) {
     const bool appends =
         std::any_of(log.operations.begin(), log.operations.end(),
                     [](const Logged& operation) { return operation.f == "append"; });
+    // A bank's read returns a map of its accounts, and only a list is appended to.
     const char* workload = appends ? "list" : "set";
     if (last_of_pair(read->result).kind == Datum::Kind::map) workload = "bank";
     Diagnostic error = unsupported_model_error(log, *read, workload);
