@@ -77,11 +77,13 @@ void Agreement::add_leader(const ServerEvent& event) {
 // data in it, and an entry of the same term before it. `parent` is that term, or 0 if it is
 // unknown. The first report of the entry is kept, and later ones fill in what it left out.
 void Agreement::add_entry(const ServerEvent& event, Term parent) {
+    // leader_completeness() needs every append, in order, to find what a leader's log held.
     appends_.emplace_back(event.server, event.entry.index, appends_.size(), event.entry.term);
     const auto [position, is_new] =
         entries_.emplace(event.entry, KnownEntry{&event, parent, event.data});
     if (is_new) return;
     KnownEntry& known = position->second;
+    // The check counts as having run only if it compares two servers.
     if (known.event->server != event.server) verdict_.count(Check::log_matching);
     const bool has_other_data = hashes_differ(known.data, event.data);
     if (has_other_data || differ(known.parent, parent))
@@ -117,6 +119,7 @@ void Agreement::add_committed(const ServerEvent& event, EntryId entry) {
 // Checks that two reports for one index have the same entry, the same data, and the same state
 // after it.
 void Agreement::state_machine_safety(const CommittedEntry& known, const CommittedEntry& entry) {
+    // A server can contradict itself, but the check counts as having run only with two servers.
     if (known.event->server != entry.event->server) verdict_.count(Check::state_machine_safety);
     if (!differ(known.entry.term, entry.entry.term) && !hashes_differ(known.data, entry.data) &&
         !hashes_differ(known.state, entry.state))
@@ -155,6 +158,8 @@ void Agreement::finish() {
 // was committed in earlier terms. By Log Matching, it is enough to compare the last such entry
 // within the known part of its log.
 void Agreement::find_needed_entries() {
+    // Collect each index with the term by which it was committed. An entry whose own term is
+    // unknown can't be compared with a leader's.
     std::vector<std::pair<Term, Index>> commits;
     for (const auto& [index, committed] : committed_)
         if (committed.entry.term != Term{}) commits.emplace_back(committed.by, index);
@@ -162,14 +167,18 @@ void Agreement::find_needed_entries() {
     std::multimap<Term, Leadership*> by_term;
     for (Leadership& leadership : leaderships_)
         by_term.emplace(leadership.elected->term, &leadership);
+    // Leaders are visited by rising term, so this set only grows. It holds the indexes that were
+    // committed before the current leader's term.
     std::set<Index> committed_earlier;
     auto commit = commits.begin();
     for (const auto& [term, leader] : by_term) {
         for (; commit != commits.end() && commit->first < term; ++commit)
             committed_earlier.insert(committed_earlier.end(), commit->second);
         const auto beyond_log = committed_earlier.upper_bound(leader->last);
-        if (beyond_log != committed_earlier.begin() && *std::prev(beyond_log) > leader->base)
-            leader->needed = &committed_.at(*std::prev(beyond_log));
+        if (beyond_log == committed_earlier.begin()) continue;
+        const Index last_committed = *std::prev(beyond_log);
+        // We know the leader's entries only after `base`.
+        if (last_committed > leader->base) leader->needed = &committed_.at(last_committed);
     }
 }
 
@@ -178,10 +187,12 @@ void Agreement::find_needed_entries() {
 void Agreement::leader_completeness(const Leadership& leader) {
     if (leader.needed == nullptr) return;
     const CommittedEntry& committed = *leader.needed;
+    // finish() has sorted `appends_` by server, index, and order, so the wanted append is right
+    // before `end`. It exists, because the leader appended every index after `base` up to `last`.
     const Append end{leader.elected->server, committed.entry.index, leader.appends, Term{}};
     const Append& latest = *std::prev(std::lower_bound(appends_.begin(), appends_.end(), end));
     const EntryId own{std::get<Term>(latest), committed.entry.index};
-    if (own.term == Term{}) return;
+    if (own.term == Term{}) return;  // the term of the leader's entry is unknown
     verdict_.count(Check::leader_completeness);
     if (own == committed.entry) return;
     verdict_.add(Check::leader_completeness, "at_election",

@@ -98,6 +98,7 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
 // Returns the field "ignored", in the same form as for a history.
 nlohmann::ordered_json ignored_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     nlohmann::ordered_json first = nlohmann::ordered_json::array();
+    // Only a doubt has a `what`. The mere counts of ignored lines and fields have none.
     const auto add = [&](const IgnoredInLogs& ignored) {
         if (ignored.count == 0) return;
         first.push_back({{"kind", ignored.is_field ? "field" : "line"},
@@ -155,6 +156,7 @@ void print_json(const ServerLogs& logs, const ServerLogVerdict& judged) {
     line["findings"] = json_of(scenarios::findings_of(judged.findings), logs);
     line["advice"] = json_of(advice_of(judged), logs);
     line["not_checked"] = Json::array();
+    // A skipped check is also listed under "exemptions", as in the JSON for a trace.
     std::vector<scenarios::Exemption> exemptions;
     for (const NotChecked& skipped : judged.not_checked) {
         const std::string check(name_of(skipped.check));

@@ -7,6 +7,7 @@ namespace whitewater::tools {
 // Turns one step of etcd's trace for TLA+ into our events. A step shows the server's whole state,
 // so this compares it with that server's previous step, and adds an event for each change of role,
 // term, log, vote, or commit index. Returns false if the step lacks a field.
+// REQUIRES: is_step(step), so that the step has the field "nid".
 bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, ServerLogFile& file) {
     using EventKind = ServerEvent::Kind;
     const linearizability::Datum* state = step.find("state");
@@ -30,6 +31,7 @@ bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, Se
     };
     file.logs.styles.insert("etcd's trace");
     State before = std::exchange(states_[{event.server, group}], now);
+    // The server has started, so its whole state is reported again, as a change from nothing.
     if (name == "InitState") {
         before = {};
         add(EventKind::start);
@@ -46,6 +48,7 @@ bool EtcdTrace::take(const linearizability::Datum& step, std::uint32_t group, Se
         else
             add(EventKind::truncate, now.last_index + 1);
     }
+    // etcd writes the ID 0 for no vote. A vote for the same server in a new term is a new vote.
     if (now.vote != "0" && (now.vote != before.vote || now.term != before.term)) {
         event.candidate = file.server_named(now.vote);
         add(EventKind::vote);

@@ -97,6 +97,8 @@ std::string as_etcd_message(LogText line) {
                            word_after(word_after(line, "RaftManager ", "]"), "="),
                            rest.starts_with("Leader") ? "leader" : "follower",
                            value_of_key(rest.substr(0, rest.find(" from ")), "epoch"));
+    // raft-rs names the server in a field of its own. The words below are those that take_etcd()
+    // looks for.
     const LogText id = value_of_key(line, "raft_id");
     if (id.empty()) return std::string(line);
     if (contains(line, "newRaft")) return fmt::format("newRaft {}", id);
@@ -155,6 +157,7 @@ LogText LibraryLineReader::group_of_line() const {
 bool LibraryLineReader::take(LogText line) {
     const std::string plain = plain_log_text(line);
     line_ = plain;
+    // etcd logs the ID of its cluster. An ID that was cut off would look like a second cluster.
     if (const LogText cluster = value_of_key(line_, "cluster-id");
         cluster.size() > 1 && !file_.may_be_cut_off) {
         if (file_.logs.cluster.empty()) file_.logs.cluster = cluster;
@@ -163,10 +166,12 @@ bool LibraryLineReader::take(LogText line) {
     // hashicorp/raft logs this when it starts. Its versions differ in the case of the first letter.
     if (contains(line_, "nitial configuration")) {
         file_.add_gap();  // the line doesn't say which server starts
+        // A configuration at index 0 means that the server starts without a log.
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
     const std::string message = as_etcd_message(line_);
+    // Keep a change of role whose ID can't be read, so that take_etcd() reports the damage.
     if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
         !contains(message, "newRaft "))
         return false;
@@ -202,6 +207,7 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     }
     const LogText role = etcd_role(message);
     const LogText voted_for = word_after(message, "] cast MsgVote for ");
+    // The messages are "1 changed leader from 2 to 3 at term 4" and "1 elected leader 3 at term 4".
     const LogText leader = contains(message, " changed leader ")
                                ? id_before(message, " at term ")
                                : word_after(message, " elected leader ");
@@ -243,6 +249,7 @@ void LibraryLineReader::note_fields() {
         for (std::size_t i = 0; i < map.items.size(); i += 2) {
             const LogText name = map.items[i].text;
             if (!is_of_library(name)) fields.insert(fields.end(), {map.items[i], map.items[i + 1]});
+            // A pair such as shard=5 is both a field and a tag, and must be noted only once.
             std::erase_if(tags, [name](const LogTag& tag) { return tag.name == name; });
         }
         note_unknown_fields(fields, file_);
@@ -258,6 +265,7 @@ void LibraryLineReader::note_fields() {
                      .damage = [] {},
                      .wants_any = true}
         .read(line);
+    // note_unknown_fields() sets this, too, but isn't called for a line without fields.
     file_.logs.has_leader |= file_.logs.events.back().kind == ServerEvent::Kind::leader;
     for (const LogTag& tag : tags)
         if (!is_of_library(tag.name)) note_tag(tag, file_);
@@ -292,9 +300,13 @@ void LibraryLineReader::take_hashicorp(ServerEvent event) {
     event.server = file_.server_named(name);
     Server& server = servers_[{event.server, event.group}];
     const ServerEvent* before = file_.before(event);
+    // Two signs of a second run: a server that has logged before starts without a log, or it
+    // campaigns in a term no higher than one that it has led.
     if (role == "follower" && std::exchange(is_empty_start_, false) && before != nullptr)
         note_possible_new_run();
     if (role == "candidate" && event.term <= server.led) note_possible_new_run();
+    // If this is the server's first event, the file may have begun after its election, which is no
+    // reason for a doubt.
     if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
     if (role == "leader" && event.term != raft::Term{}) note_second_election_win(event);
@@ -350,6 +362,7 @@ void LibraryLineReader::add(ServerEvent event) {
     if (previous_time != 0 && server.time != previous_time)
         time_trend_ += server.time > previous_time ? 1 : -1;
     const ServerEvent* previous_event = file_.before(event);
+    // A line without a term gets the server's last one, so that the term doesn't seem to fall to 0.
     if (event.kind == ServerEvent::Kind::presence && previous_event != nullptr)
         event.term = previous_event->term;
     // A server's term went down. If its time went back, too, the lines are only out of order, as
@@ -376,7 +389,7 @@ void LibraryLineReader::note_possible_new_run() {
 // order. Each "election won" that no server has claimed goes to the file's only server. If there
 // are several, the winner is unknown, which keeps the logs from passing.
 void LibraryLineReader::finish() {
-    line_ = {};
+    line_ = {};  // it points into a local string of take(), and add() reads it
     if (time_trend_ < 0)
         file_.note_false_alarm_risk(
             file_.this_line("reversed", "its oldest line here, at the end"));
@@ -387,7 +400,8 @@ void LibraryLineReader::finish() {
         std::tie(event.group, event.term) = win;
         file_.line = line;
         if (servers_.size() == 1) {
-            event.server = servers_.begin()->first.first;
+            const ServerInGroup& only_server = servers_.begin()->first;
+            event.server = only_server.first;
             add(event);
         } else {
             file_.doubt(file_.this_line("unknown-winner", "an election whose winner isn't logged"));

@@ -22,6 +22,8 @@ std::size_t length_of_value(std::string_view text) {
             i += character == "\\" ? 1 : 0;
             continue;
         }
+        // A space ends the value, except in Rust's `Put { key: 1 }`. So does a closing bracket that
+        // the value didn't open, as in raft{node=1}.
         if (depth == 0 && contains(" \t\r)]}", character) && !text.substr(i).starts_with(" { "))
             return i;
         if (contains("([{", character)) ++depth;
@@ -41,8 +43,8 @@ struct LogfmtPairs {
 LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::DataStore& store) {
     LogfmtPairs pairs;
     // Rust's tracing puts the pairs of its spans first: raft{node=1 term=1}: event=leader term=2
-    const std::size_t end_of_spans = line.find("}: ") + 1;
-    std::size_t value_end = 0;  // of the last value
+    const std::size_t end_of_spans = line.find("}: ") + 1;  // 0 if there are none
+    std::size_t value_end = 0;                              // of the last value
     for (std::size_t equals = line.find('='); equals != std::string_view::npos;
          equals = line.find('=', value_end)) {
         std::size_t name_start = equals;
@@ -54,6 +56,7 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
         if (length == std::string_view::npos) return {.items = pairs.items, .is_damaged = true};
         value_end = value_start + length;
         std::string_view word = line.substr(value_start, length);
+        // Drop single quotes, or else the separator in "term=2, index=5".
         word = word.starts_with('\'') ? word.substr(1, length - 2)
                                       : word.substr(0, word.find_last_not_of(",;") + 1);
         Datum value = linearizability::datum_of_word(word, number, value_start + 1);
@@ -61,7 +64,9 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
             linearizability::DataParser parser(line, linearizability::Syntax::edn, store, number);
             parser.skip(value_start);
             pairs.is_damaged |= !parser.next(value);
-        } else if (linearizability::is_same_word(name, "data")) {  // as in data=put x 1
+        } else if (linearizability::is_same_word(name, "data")) {
+            // In data=put x 1, the value goes on after a space. Comparing only "put" could hide
+            // that two entries differ, so a following word that is no pair counts as damage.
             const std::string_view next =
                 line.substr(value_end, line.find(' ', value_end + 1) - value_end);
             pairs.is_damaged |= next.size() > 1 && !contains(next, "=");
@@ -105,6 +110,7 @@ bool LineRecordReader::read(std::string_view line, int depth) {
     LineObjectReader objects(line, number);
     for (Datum object; objects.next(object);) {
         if (objects.is_damaged()) damage();
+        // An object after an "=" may be only a value of logfmt, as in event=apply data={"k":1}.
         is_json |= !contains(line.substr(0, static_cast<std::size_t>(object.column)), "=");
         is_logfmt = false;
         const bool is_event = take(object) || unwrap(object, depth);
@@ -122,6 +128,8 @@ bool LineRecordReader::read(std::string_view line, int depth) {
         if (is_damaged && (has_event || has_word(plain, "event="))) damage();
         if (has_event) return true;
     }
+    // This covers the text after the last object. An event in logfmt has returned above, so that a
+    // brace within one of its values doesn't count as damaged JSON.
     if (objects.is_damaged()) damage();
     return has_event;
 }

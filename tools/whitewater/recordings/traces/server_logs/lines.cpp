@@ -28,7 +28,7 @@ std::size_t start_of_object(std::string_view line, std::size_t from) {
     return nowhere;
 }
 
-// Returns the position after the `}` that closes the `{` at `start`.
+// Returns the position after the `}` that closes the `{` at `start`, or `nowhere` if none does.
 std::size_t end_of_object(std::string_view line, std::size_t start) {
     std::size_t depth = 0;
     bool is_in_string = false;
@@ -53,9 +53,11 @@ bool has_our_key(std::string_view text) {
 }
 
 // Returns true if the line records an operation of a history, or is the header of a trace.
+// is_server_log() needs this to rule out such files. REQUIRES: `line` is in lowercase.
 bool is_of_other_format(std::string_view line) {
     const std::size_t start = start_of_object(line, 0);
     const std::string_view before = line.substr(0, start);
+    // Jepsen's keyword counts only outside JSON, where it can't be part of an entry's data.
     if (contains(before, " :invoke") || contains(before, "\t:invoke")) return true;
     if (!contains(line, "\"invoke\"") && !contains(line, "\"whitewater-trace\"")) return false;
     if (start == nowhere) return contains(line, "\"type\"") || contains(line, "\"e\"");
@@ -86,6 +88,8 @@ bool resembles_event(std::string_view written) {
         const std::string_view rest = text.substr(start + key.size(), longest_rest);
         const std::size_t value_start = std::min(rest.find_first_not_of("\\\"': "), rest.size());
         const std::string_view value = rest.substr(value_start);
+        // A quote must come between the key and its value, so prose such as "event leader" is no
+        // match.
         if (rest.find_first_of("\"'") < value_start &&
             server_event_named(value.substr(0, value.find_first_of("\\\"',}"))))
             return true;
@@ -117,6 +121,8 @@ bool LineObjectReader::next(Datum& object) {
         const bool may_be_cut_off = end == nowhere && (start == 0 || !contains(text_, "\":"));
         is_damaged_ = is_damaged_ || may_be_cut_off || has_our_key(text_) || resembles_event(text_);
         ++failures_;
+        // Skip only the brace of an unclosed object, because a whole object may follow within its
+        // text.
         if (end == nowhere) at_ = start + 1;
     }
     at_ = line_.size();
@@ -138,6 +144,8 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
         record.assign(map);
         const Datum* const name = take_event_name(record);
         const bool has_term = record.find({"term"}) != nullptr;
+        // A record resembles an event if it has "event" and a term, whatever the event is called,
+        // or if it has a known event under another key.
         if (name != nullptr ? has_term : misnamed_event(record) != nullptr)
             note(LogStyle::misnamed_events);
         if (name == nullptr) return false;

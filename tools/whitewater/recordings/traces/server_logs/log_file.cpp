@@ -100,6 +100,7 @@ void ServerLogFile::finish() {
     for (const auto& [server, span] : spans_) {
         const auto& [first_term, last_event] = span;
         const ServerEvent& last = logs.events[last_event];
+        // this_line() reports the current line, so point it at the server's last event.
         line = last.line;
         if (last.group == 0 && last.kind != ServerEvent::Kind::start &&
             !logs.first_line_without_group)
@@ -113,6 +114,8 @@ void ServerLogFile::finish() {
                               "several runs"));
         logs.term_ranges_of_files[server].emplace_back(first_term, last.term);
     }
+    // An event without a group isn't compared with those of any group, which could hide a
+    // violation.
     if (logs.first_line_without_group && !logs.groups.empty())
         doubt(*logs.first_line_without_group);
 }

@@ -44,6 +44,7 @@ class EventLineReader {
     bool take(std::string_view line) {
         is_damaged_ = is_understood_ = false;
         records_.number = file_.line;
+        // This calls take_record() for each record, or the handler for damage. They set the flags.
         records_.read(line);
         return is_understood_ && !is_damaged_;
     }
@@ -95,6 +96,8 @@ class EventLineReader {
             const std::string what = fmt::format(
                 fmt::runtime(kind ? "the event {} without \"node\"" : "the unknown event {}"),
                 to_text(*name));
+            // Unless --ignore names the event, the gap tells the checks that its server may have
+            // done something unseen. Without "node", that may be any server.
             if (file_.doubt(file_.this_line(text_of(*name), what)))
                 file_.add_gap(server_name(node));
         }
@@ -132,15 +135,19 @@ class EventLineReader {
         event.kind = kind;
         event.server = server_in(node, "node");
         const Datum* term = record_.take({"term"});
+        // Only a start may leave out its term.
         if (kind != ServerEvent::Kind::start || term != nullptr)
             event.term = {number_in(term, "term")};
         if (kind == ServerEvent::Kind::vote) take_vote(event);
+        // The kinds from `append` on are about the log, and have an index.
         if (kind >= ServerEvent::Kind::append) take_entry(event);
         event.group = take_group(node);
         if (!record_.ambiguity().empty()) fail(*map_, record_.ambiguity());
         if (may_be_cut_off() && (problem_ || file_.may_have_truncated_term(event)))
             return problem_.reset();
         if (problem_) return;
+        // The kinds after `leader` have more than a term, such as an index that may have lost
+        // digits.
         if (may_be_cut_off() && kind > ServerEvent::Kind::leader)
             file_.note_false_alarm_risk(
                 file_.this_line("cut-off", "no end, so its last value may be incomplete"));
@@ -177,8 +184,11 @@ class EventLineReader {
         if (event.kind != ServerEvent::Kind::append && event.kind != ServerEvent::Kind::apply)
             return;
         datum = record_.take({"entry_term", "entry.term"});
+        // An append must give its entry's term, but an apply may leave it out.
         if (datum != nullptr || event.kind == ServerEvent::Kind::append)
             event.entry.term = {number_in(datum, "entry_term")};
+        // Look only beside the field "event". Elsewhere, "data" and "state" may belong to a
+        // wrapper.
         event.data = hash_of(record_.take({"data"}, Reach::home));
         if (event.kind == ServerEvent::Kind::apply)
             event.state = hash_of(record_.take({"state"}, Reach::home));
@@ -256,6 +266,8 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
         const std::string_view line = lines.take();
         file.line = lines.number();
         file.may_be_cut_off = !lines.has_more_lines() && (!has_last_newline || lines.is_partial());
+        // A container has split this line, and its next part is missing or comes from another
+        // stream.
         if (lines.is_partial() && !file.may_be_cut_off) {
             file.doubt_damage();
             continue;
@@ -263,14 +275,17 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
         if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
         const bool is_read = is_of_library ? library.take(line) : events.take(line);
         if (events.problem()) return events.problem();
+        // Count every ignored line, but keep the place of only the first.
         if (!is_read && logs.lines.count++ == 0) logs.lines = file.this_line("");
     }
     is_of_library ? library.finish() : events.finish();
     judge_unknown_fields(file);
     file.finish();
+    // The user gave --field group=NAME, but no event so far has that field.
     for (const auto& [ours, theirs] : options.renamings)
         if (ours == "group" && logs.groups.empty() && logs.first_line_without_group)
             file.doubt(file.this_line("no-group", fmt::format("no field \"{}\"", theirs)));
+    // If this file, the last in `logs.files`, gave a doubt but no event, its format is unreadable.
     for (const IgnoredInLogs& doubt : logs.doubts)
         if (logs.events.size() == events_before && doubt.file + 1 == logs.files.size())
             return Diagnostic{{name, doubt.line, 1, 1},

@@ -31,6 +31,8 @@ std::uint64_t hash_of_logged_value(const Datum& value) {
 void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent& event) {
     constexpr std::size_t enough_values = 4'096;
     field.is_in_start |= event.kind == ServerEvent::Kind::start;
+    // The kinds before `append` are starts, roles, and votes, which have no entry. A real value
+    // there isn't an entry's data, but 0 or an empty one may only fill an unused field.
     field.is_logger_metadata |= event.kind < ServerEvent::Kind::append &&
                                 (value.integer != 0 || value.is_word() || !value.items.empty());
     const bool lacks_content = event.kind == ServerEvent::Kind::apply
@@ -41,6 +43,7 @@ void note_value(UnknownFieldValues& field, const Datum& value, const ServerEvent
     const bool is_measure = event.data && value.integer > 0 && value.integer < small_number_limit;
     const bool may_be_content =
         lacks_content && !is_measure && !field.is_logger_metadata && !field.differs;
+    // Skip the hashing if neither of the two steps below needs it.
     if (!may_be_content && field.groups.size() == enough_values) return;
     const std::uint64_t hash = hash_of_logged_value(value);
     if (may_be_content) {
@@ -73,6 +76,7 @@ void note_vote(const std::vector<Datum>& fields, const ServerEvent& vote, Server
                     fmt::format("the field \"{}\", which may mean {}", flag.first, what));
             };
             if (flag.second) file.doubt(meaning("\"durable\""));
+            // A flag that is equal in both votes can't mean that only one of them counts.
             if (before.flags.contains(flag) != now.flags.contains(flag))
                 file.note_false_alarm_risk(meaning("that this is no vote"));
         }
@@ -92,6 +96,7 @@ UnknownFieldValues* note_field(std::string_view name, const Datum& value, Server
         known->second.is_named_like_group = name != "group" && names_group(name, text_of(value));
     }
     UnknownFieldValues& field = known->second;
+    // A time differs from line to line, so it would look like an entry's data.
     if (!field.is_time && !is_blank(value)) note_value(field, value, logs.events.back());
     return &field;
 }
@@ -134,9 +139,12 @@ void judge_unknown_fields(ServerLogFile& file) {
             "(--field data={0} or state={0})",
             name);
         if (field.differs && !field.is_logger_metadata) file.doubt(ignored);
+        // If the logs show no leader at all, leaders tell nothing, so every value counts.
         std::size_t values_with_leader = 0;
         for (const auto& [value, group] : field.groups)
             values_with_leader += group.has_leader || !file.logs.has_leader ? 1 : 0;
+        // An integer is its own hash, so the largest key shows whether all values are small
+        // numbers.
         const bool is_numbering =
             !field.groups.empty() && field.groups.rbegin()->first < small_number_limit;
         const bool is_of_server =

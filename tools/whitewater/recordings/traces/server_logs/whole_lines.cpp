@@ -36,6 +36,7 @@ std::optional<ContainerLine> container_line(std::string_view line) {
         return ContainerLine{line.substr(end + closing.size(), stream_size), opening.size(), end,
                              is_continued};
     }
+    // A line of CRI begins with its time, and so with the year.
     if (!line.starts_with("20")) return std::nullopt;
     const std::size_t time_ends = std::min(line.find(' '), line.size());
     const std::string_view tag = line.substr(time_ends, tag_size);
@@ -82,6 +83,8 @@ std::string_view WholeLineReader::take() {
 std::string_view WholeLineReader::joined_with_rest(std::string_view line) {
     std::optional<ContainerLine> part = container_line(line);
     if (!part || !part->is_continued) return line;
+    // Keep the opening of the first part's wrapper, the texts of all parts, and the closing of the
+    // last. If a part is missing, is_partial() tells the caller.
     restored_ = line.substr(0, part->end);
     while (part->is_continued) {
         const auto next = container_line(text_.substr(0, text_.find('\n')));
