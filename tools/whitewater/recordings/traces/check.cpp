@@ -101,12 +101,14 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
     const std::string exemptions = notes_on(trace, judged);
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
+        // Leave out a finding's sentence if a step of the explanation below states it.
         for (const Finding& finding : scenarios::distinct_findings(judged.findings))
             print_out("  {}: {}{}{}\n", name_of(finding.verdict), printable(finding.name),
                       scenarios::is_told(finding, judged.explanation)
                           ? ""
                           : ": " + printable(finding.sentence),
                       gravity_and_event(finding));
+        // Without --explain, print only the cause, and then the command for the whole explanation.
         if (explanation.empty()) print_lines(cause_of_failure(trace, file));
         print_wrapped(exemptions + explanation);
         if (explanation.empty())

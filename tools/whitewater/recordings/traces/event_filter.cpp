@@ -96,6 +96,7 @@ std::vector<bool> causes_with_side_effects(const Trace& trace, Seq last,
 // because repeated messages depend on earlier ones.
 bool is_at_detail_level(const Record& record, const EventFilter& filter,
                         const EventFormatter& formatter, RepeatedMessages& messages) {
+    // A user who names kinds with --kind wants all events of them, even repeated heartbeats.
     if (filter.detail == EventFilter::Detail::everything || !filter.kinds.empty()) return true;
     const Importance importance = formatter.importance(record);
     if (filter.detail == EventFilter::Detail::summary) return importance == Importance::milestone;
@@ -106,6 +107,7 @@ bool is_at_detail_level(const Record& record, const EventFilter& filter,
         return true;
     if (importance == Importance::unless_repeated) return false;
     if (importance != Importance::minor) return formatter.is_notable(record);
+    // A delivery is minor, so it appears only on request, and only if its send was no repetition.
     return filter.with_arrivals && record.kind == sim::Kind::deliver &&
            messages.was_new(record.msg);
 }
@@ -163,6 +165,7 @@ std::vector<bool> selected_events(const Trace& trace, const EventFilter& filter,
     RepeatedMessages messages(trace);
     CallsAfterErrors after_errors;
     for (const Record& record : trace.records) {
+        // The file calls right after an error show how the store handles that error.
         const bool has_detail =
             filter.why ||
             (filter.detail != EventFilter::Detail::summary && after_errors.has(record)) ||
@@ -185,6 +188,7 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
                                       const std::string& file) {
     std::vector<Diagnostic> errors;
     const std::size_t events = trace.records.size();
+    // read_filter_options() has already rejected event 0.
     if (filter.why && *filter.why > events)
         errors.push_back(about(file, fmt::format("there is no event {}; the trace has {} events",
                                                  *filter.why, events)));

@@ -80,6 +80,7 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given, Even
     filter.kinds = items_of(given, "kind");
     if (given.count("why") != 0) {
         filter.why = scenarios::read_count(given["why"].as<std::string>()).value;
+        // Events count from 1, so 0 is as wrong as a text that is no number.
         if (filter.why.value_or(0) == 0)
             errors.push_back(
                 about("--why", "give the number of an event, as printed by 'whitewater show'"));

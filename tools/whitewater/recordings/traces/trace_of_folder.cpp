@@ -18,6 +18,7 @@ std::vector<Diagnostic> use_traces_of_folders(std::vector<std::string>& files) {
         if (const std::string lacking = folder.lack(); !lacking.empty()) {
             errors.push_back(about(file, lacking));
         } else if (!folder.is_complete()) {
+            // This is no failure's folder. Unless it is a search, it stays in `files` as it is.
             if (folder.has("failures"))
                 errors.push_back(about(file, "this is a search; name a folder in its failures/"));
         } else if (folder.has(shrunk_trace)) {

@@ -57,6 +57,7 @@ sim::Seq input_of(const sim::Trace& trace, sim::Seq event) {
 // Returns the lines with which `whitewater diff` shows how a server reacted to the same input in
 // the runs A and B: what it did in both, and what it did in only one. Returns none if it did the
 // same.
+// REQUIRES: `input` is an event that both runs have.
 std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
                                     const Difference& input) {
     std::vector<std::string> rows;

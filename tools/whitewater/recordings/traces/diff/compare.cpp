@@ -39,7 +39,9 @@ std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const Event
     std::vector<EventPair> pairs;
     pairs.reserve(a.records.size() + b.records.size());
     for (const Record& record : a.records) {
+        // Events count from 1, and 0 means that a run lacks the event.
         EventPair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
+        // The hash is the whole name, so the table has nothing else to compare.
         const std::uint32_t index_in_b =
             b_by_name.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
         if (index_in_b != ProbeTable::absent && !is_paired[index_in_b]) {
@@ -98,6 +100,8 @@ class Comparer {
             if (is_same(pair)) {
                 ++result_.same;
                 is_same_a_[pair.a] = true;
+                // An equal event still passes on an earlier difference. If n1 differs and then
+                // sends n2 the same message in both runs, what n2 does later may be a consequence.
                 reach(pair, root_behind(pair));
             } else {
                 differ(pair);

@@ -38,6 +38,8 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     };
     if (record.node != nobody) fields.emplace_back("node", name_of(record.node));
     if (record.peer != nobody) fields.emplace_back("peer", name_of(record.peer));
+    // The trace's schema names the columns that each kind of event uses. In such a column, 0 is a
+    // real value. In any other, it only means unused.
     const auto column = [&](const Names::Column& meaning, std::uint64_t number) {
         if (meaning.is_named || number != 0)
             fields.emplace_back(printable(meaning.key), word_or_number(meaning.words, number));
@@ -49,6 +51,7 @@ std::vector<NamedValue> fields_of(const ComparedRun& run, sim::Seq seq) {
     column(kind.a, record.a);
     column(kind.b, record.b);
     const std::string text = printable(run.trace.text_of(seq));
+    // Skip a text that is empty, or that the row "in words" already shows.
     if (run.describe(seq).find(text) == std::string::npos) fields.emplace_back("text", text);
     for (const sim::Fact& fact : run.trace.facts) {
         if (fact.seq != seq) continue;
@@ -96,9 +99,11 @@ std::vector<std::string> field_table(const ComparedRun& a, const ComparedRun& b,
     for (const std::string& name : names) {
         const std::string value_a = value_in(in_a, name);
         const std::string value_b = value_in(in_b, name);
+        // An event's number shifts with every extra event before it, so it gets no star.
         const bool is_different = value_a != value_b && name != "event" && difference.is_in_both();
         rows.push_back((is_different ? "* " : "  ") + padded(name, name_width) + "  " +
                        padded(value_a, value_width));
+        // If the value of A overflows its column, the value of B goes on the next line.
         if (count_characters(value_a) > value_width)
             rows.push_back(padded("", name_width + 4 + value_width));
         rows.back() += "  " + value_b;

@@ -26,6 +26,7 @@ void begin_history_line(const Record& event, const char* what, std::string& out)
 
 // Appends the line for the call of an operation. Returns what is wrong with the event, or "".
 std::string append_call(const Record& event, std::string_view text, std::string& out) {
+    // These are in the order of OperationKind, whose last value is `cas`.
     constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
     const auto request = kv::parse_request(text);
     if (!request || !is_client(event.node))
@@ -65,6 +66,7 @@ std::string append_end(const Record& event, std::string_view text, std::string& 
 // check` can read. Returns an error if the trace has no such operations, or a malformed one.
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
                                         const TextOut& out) {
+    // Each trace names its kinds in its own schema, so this number may mean something else there.
     if (name_of(static_cast<sim::Kind>(TraceKind::invoke), trace.schema) != "invoke")
         return about(file,
                      "this trace is not of the key-value store, so it has no known operations");

@@ -37,10 +37,12 @@ class PerfettoStates {
     void follow(const Record& record, std::string_view text) {
         const std::string label(word_in(names().of(record.kind).label.words, record.label));
         const Time now = record.time;
+        // In the events of a sync, `label` is the file and `b` is the ticket that pairs them.
         const Key sync{record.node, record.label, record.b};
         if (record.kind == Kind::sync_begun) begin(syncs_, sync, record, "sync " + label);
         if (record.kind == Kind::sync_done) end(syncs_.extract(sync), now, "durable");
         if (record.kind == Kind::sync_failed) end(syncs_.extract(sync), now, "failed");
+        // A sync by a file call has no ticket. Its end names the call as its cause instead.
         if (record.kind == Kind::file_call && kv::is_file_sync(record))
             begin(syncs_, {record.node, record.label, record.seq}, record,
                   fmt::format("sync {}", text));
@@ -48,6 +50,7 @@ class PerfettoStates {
             end(syncs_.extract({record.node, record.label, record.cause}), now,
                 record.kind == Kind::file_synced ? "durable" : "failed");
         if (record.kind == Kind::crash) {
+            // Keys sort by node first, so the node's open syncs are adjacent.
             auto open = syncs_.lower_bound({record.node, 0, 0});
             while (open != syncs_.end() && open->second.point.node == record.node)
                 end(syncs_.extract(open++), now, "cut short by a crash");
@@ -72,6 +75,7 @@ class PerfettoStates {
         if (field == "up") server.is_up = fact.after != 0;
         if (field == "role") server.role = fact.after;
         if (field == "term") server.term = fact.after;
+        // A role that has no word in the trace's list of roles doesn't begin a slice.
         const bool is_role = field == "role" && (roles_ == nullptr || !role_of(server).empty());
         if (field == "up" || field == "term" || is_role) update_role(fact.entity, now);
         const bool is_counted =
@@ -223,6 +227,7 @@ std::string args_of(const Record& record, const std::string& words) {
 void write_event(const Record& record, const EventFormatter& formatter,
                  const std::vector<Arrow>& arrows, PerfettoEvents& events) {
     std::string kind(formatter.kind_of(record));
+    // The kind becomes the category, which PerfettoEvents writes into the JSON without escaping.
     for (char& c : kind)
         if (c == ' ' || c == '"' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '_';
     const PerfettoLabel label{formatter.describe_at_node(record), kind,
@@ -237,6 +242,7 @@ void write_event(const Record& record, const EventFormatter& formatter,
     }
     const TrackPoint point{record.node, Track::messages, record.time};
     events.slice(point, microseconds(1), label);
+    // A duplicated message has several arrows, so an arrow's ID is the event at which it ends.
     for (auto arrow = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
          arrow != arrows.end() && arrow->first == record.seq; ++arrow)
         events.arrow_begin(point, arrow->second);
@@ -268,6 +274,7 @@ void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffe
     PerfettoStates states(formatter, filter, events);
     std::set<NodeId> processes;
     auto fact = trace.facts.begin();
+    // Facts are sorted by their events. Those of event 0 are the state before the run began.
     for (; fact != trace.facts.end() && fact->seq == 0; ++fact) states.follow(*fact, Time{0});
     for (const Record& record : trace.records) {
         processes.insert(record.node);

@@ -74,6 +74,7 @@ class PerfettoEvents {
                std::string_view more = "") {
         // The format identifies processes and threads by numbers that are unique in the file.
         constexpr std::uint32_t tracks_per_process = 4096;
+        // Steps and faults happen at no node. Their process gets a number that no address has.
         const std::uint32_t process = point.node == nobody ? max_addresses : point.node.value;
         std::string& line = buffer_.text();
         line += std::exchange(has_any_, true) ? ",\n" : "\n";

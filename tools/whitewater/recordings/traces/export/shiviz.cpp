@@ -51,6 +51,7 @@ void for_each_clock(const Trace& trace, const std::vector<NodeId>& hosts,
             std::find(hosts.begin(), hosts.end(), record.node) - hosts.begin());
         VectorClock& clock = clocks_of_hosts[host];
         if (is_from_elsewhere(record)) {
+            // A cause comes before its effects, so an earlier iteration has saved its clock.
             const VectorClock& clock_of_cause = clocks_of_causes.at(record.cause);
             for (std::size_t i = 0; i < clock.size(); ++i)
                 clock[i] = std::max(clock[i], clock_of_cause[i]);

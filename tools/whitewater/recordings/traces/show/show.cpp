@@ -67,6 +67,7 @@ class EventPrinter {
     // changed.
     void write() {
         head(options_.why ? count_of_causes() : "");
+        // The facts of event 0 are the state before the run began.
         std::size_t next_fact = follow_facts(0, 0);
         std::size_t shown = 0;
         for (const Record& record : trace_.records) {
@@ -87,6 +88,7 @@ class EventPrinter {
 
     // Writes the short answer to --why: one row for each reason, beside the roles and terms that
     // the nodes had at its event.
+    // REQUIRES: `options_.why` is set, and the reasons are sorted by their events.
     void write(const Reasons& reasons) {
         head(fmt::format("why event {}", *options_.why));
         std::size_t next_fact = follow_facts(0, 0);

@@ -16,6 +16,8 @@ using sim::Seq;
 // Indexes the trace in one pass: from which event to which each fault was in force, and how each
 // message ended. A fault that is never undone lasts until the last event.
 FaultHistory::FaultHistory(const sim::Trace& trace) : trace_(trace) {
+    // A fault_on and its fault_off have the same ordinal in `a`. A repair gets no span, because it
+    // only ends other faults.
     std::map<std::uint64_t, std::size_t> position_by_ordinal;
     for (const Record& record : trace.records) {
         if (record.kind == sim::Kind::fault_on &&
@@ -98,7 +100,8 @@ Seq FaultHistory::fault_behind(const Record& crash) const {
         // After an error of its disk, it is the server that decides to stop.
         return sim::row_of(event(crash.cause)).verb == "disk" ? 0 : crash.cause;
     }
-    // `crash n1 before sync` and `stop n1` take effect later.
+    // `crash n1 before sync` and `stop n1` take effect later, so take the latest such fault that
+    // began since the server's last start.
     Seq boot = crash.seq;
     while (boot > 1 && (event(boot).kind != sim::Kind::boot || event(boot).node != crash.node))
         --boot;
@@ -124,10 +127,11 @@ std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) 
         const FaultRow& row = sim::row_of(event(fault.first));
         if (row.verb != "pause" && row.verb != "disk" && row.verb != "apply" && row.verb != "clock")
             continue;
-        // A clock that has jumped runs as before, until it jumps back.
+        // For a fault that was never undone, `last` is only the end of the trace.
         const bool has_ended = event(fault.last).kind == sim::Kind::fault_off;
         const bool begins_or_ends_in_span =
             span.contains(fault.first) || (has_ended && span.contains(fault.last));
+        // A clock that has jumped runs as before, until it jumps back. A file rots at one instant.
         const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots");
         if (begins_or_ends_in_span || !is_instant) hits.push_back(fault.first);
     }

@@ -17,6 +17,7 @@ using sim::Seq;
 namespace {
 
 // Returns "5 append_entries messages from n1 to n2 and n3".
+// REQUIRES: `sends` isn't empty.
 std::string words_for_messages(const sim::Trace& trace, const std::set<Seq>& sends) {
     NodeSet senders;
     NodeSet receivers;
@@ -48,6 +49,7 @@ void Obstacles::add_messages(EventSpan span, const EventTest& is_wanted) {
         const Record& sent = trace_.records[seq - 1];
         if (sent.kind != sim::Kind::send || !is_wanted(sent)) continue;
         const std::optional<Hindrance> hindrance = faults_.hindrance_of(sent);
+        // A fault that began after the span can't explain why the message was missing within it.
         if (!hindrance || hindrance->fault > span.last) continue;
         if (hindrance->fate == Hindrance::Fate::receiver_was_down) {
             unreachable.insert(sent.peer);
@@ -57,11 +59,12 @@ void Obstacles::add_messages(EventSpan span, const EventTest& is_wanted) {
             return !obstacle.messages.empty() && obstacle.hindrance == *hindrance;
         };
         const auto same = std::find_if(obstacles_.begin(), obstacles_.end(), is_same);
+        // A loss without a fault, as by chance, is shown at the first message that it hit.
+        const Seq shown_at = hindrance->fault == 0 ? seq : hindrance->fault;
         if (same != obstacles_.end())
             same->messages.insert(seq);
         else
-            obstacles_.push_back(
-                {hindrance->fault == 0 ? seq : hindrance->fault, *hindrance, {seq}});
+            obstacles_.push_back({shown_at, *hindrance, {seq}});
     }
     for (const NodeId server : unreachable) add_server(server, span);
 }
@@ -79,7 +82,8 @@ void Obstacles::add_server(NodeId server, EventSpan span) {
     }
     for (const Seq crash : crashes) {
         const Seq fault = faults_.fault_behind(trace_.records[crash - 1]);
-        // One line is enough for `crash all`.
+        // `crash all` crashes each server at the fault's own instant. Filing these crashes under
+        // the fault gives them one line. A later crash keeps its own event.
         const bool is_at_once =
             fault != 0 && trace_.records[crash - 1].time == trace_.records[fault - 1].time;
         add_machine(server, is_at_once ? fault : crash);
@@ -111,6 +115,8 @@ std::vector<Reason> Obstacles::reasons() const {
     std::vector<std::set<Seq>> alike_faults;  // of each reason
     for (const Obstacle& obstacle : obstacles_) {
         const Seq fault = fault_of(obstacle);
+        // One fault can be two obstacles, as when it drops some messages and delays others. Each of
+        // these keeps its own sentence.
         const auto is_alike = [&](const std::set<Seq>& group) {
             return !group.contains(fault) && faults_.are_alike(*group.begin(), fault);
         };
@@ -127,6 +133,8 @@ std::vector<Reason> Obstacles::reasons() const {
     }
     for (std::size_t i = 0; i < reasons.size(); ++i) {
         const std::size_t count = alike_faults[i].size();
+        // The user wrote only `elect`, and not the faults that it makes, so their number is left
+        // out.
         if (count > 1 && !faults_.is_part_of_elect(*alike_faults[i].begin()))
             reasons[i].sentence += fmt::format("; it is one of {} such faults in the way", count);
     }

@@ -104,6 +104,8 @@ class ReasonFinder {
         else
             follow_causes(event);
         if (wins_election(event)) explain_late_votes(event);
+        // Add the event last. add_step() keeps an event's first sentence, and the searches above
+        // may have a fuller one.
         add_step(event);
         return within_limit();
     }
@@ -138,6 +140,7 @@ class ReasonFinder {
     void follow_causes(const Record& event) {
         if (event.kind == sim::Kind::crash)
             obstacles_.add_server(event.node, {event.seq, event.seq});
+        // Stop at half of the lines, because within_limit() leaves the other half to the obstacles.
         for (Seq seq = event.cause; seq != 0 && steps_.size() < most_reasons / 2;) {
             const Record& cause = trace_.records[seq - 1];
             if (cause.kind == sim::Kind::send) {
@@ -168,6 +171,7 @@ class ReasonFinder {
         // Each candidacy may lead to an earlier one, which has deposed the last leader.
         if (steps_.contains(start.seq) || steps_.size() >= most_reasons / 2) return;
         const NodeId candidate = start.node;
+        // If the scenario's current step is `elect`, that step has arranged the election.
         const Record* step = search_.last_in(
             {1, last.seq}, [](const Record& event) { return kv::step_kind(event).has_value(); });
         if (step != nullptr && kv::step_kind(*step) == kv::StepKind::elect) add_step(*step);
@@ -191,9 +195,9 @@ class ReasonFinder {
                                    ? EventSpan{end_of_leadership->seq, start.seq}
                                    : silence;
         obstacles_.add_messages(span, heartbeats_between(leader, candidate));
-        obstacles_.add_server(
-            leader,
-            {span.first, end_of_leadership == nullptr ? span.last : end_of_leadership->seq});
+        // Faults of the old leader matter only for as long as it led.
+        const Seq led_until = end_of_leadership == nullptr ? span.last : end_of_leadership->seq;
+        obstacles_.add_server(leader, {span.first, led_until});
         if (end_of_leadership != nullptr) explain_end_of_leadership(*election, *end_of_leadership);
         obstacles_.add_server(candidate, span);
     }
@@ -284,6 +288,8 @@ class ReasonFinder {
             if (kind == kv::RequestKind::members) return !nodes.contains(end.node);
             return kind == kv::RequestKind::remove && nodes.contains(end.node);
         });
+        // Look at each follower from right after it sent the last message that reached the leader.
+        // `msg` is the event of a message's send.
         for (const NodeId follower : search_.peers_of(end.node, reign)) {
             const Record* reply = search_.last_in(reign, [&](const Record& event) {
                 return event.kind == sim::Kind::deliver && event.node == end.node &&
@@ -308,11 +314,13 @@ class ReasonFinder {
     // was elected.
     void explain_truncation(const Record& truncation) {
         const EventSpan past{1, truncation.seq};
+        // `a` is the index of an appended entry, and the first index that a truncation removes.
         const Record* removed = search_.last_in(past, [&truncation](const Record& event) {
             return has_kind(event, TraceKind::appended) && event.node == truncation.node &&
                    event.a == truncation.a;
         });
         if (removed == nullptr) return follow_causes(truncation);
+        // This is never null, because `removed` itself passes the test.
         const Record* origin = search_.first_in(past, [removed](const Record& event) {
             return has_kind(event, TraceKind::appended) && event.a == removed->a &&
                    event.term == removed->term;
@@ -338,6 +346,7 @@ class ReasonFinder {
     // answering it.
     void explain_timeout(const Record& timeout) {
         const auto is_of_operation = [&](const Record& event) { return event.op == timeout.op; };
+        // The search can't fail, because the timeout itself is an event of the operation.
         const Record& call = *search_.first_in({1, timeout.seq}, is_of_operation);
         const EventSpan wait{call.seq, timeout.seq};
         add_step(call);
@@ -365,6 +374,7 @@ class ReasonFinder {
         const Record* end =
             election == nullptr ? nullptr : search_.end_of_leadership(*election, timeout.seq);
         if (end != nullptr) explain_end_of_leadership(*election, *end);
+        // The last leader had stopped leading even before the call, so show when it was elected.
         if (end != nullptr && end->seq < call.seq) add_step(*election);
         if (election != nullptr && end == nullptr) add_cluster_of(election->node, wait);
         for (const NodeId server : asked) add_cluster_of(server, wait);
