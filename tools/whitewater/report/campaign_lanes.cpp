@@ -67,6 +67,7 @@ std::string EventLanes::row(const sim::Record& event) const {
         shapes += fmt::format(R"(<line class="{0}" x1="{1}" x2="{2}" y1="{3}" y2="{3}"/>)",
                               is_lost ? "lost" : "message", position_of(arrow->sender),
                               position_of(arrow->receiver), mark_y);
+        // The lanes are in the order of their IDs, from left to right.
         const std::string_view head =
             arrow->sender < arrow->receiver ? right_arrowhead : left_arrowhead;
         shapes += shape_on(arrow->receiver, is_lost ? cross_shape : head);

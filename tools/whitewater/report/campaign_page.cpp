@@ -174,14 +174,16 @@ class FindingList {
         for (const std::string& fact : finding.facts)
             facts += "<span class=\"fact\">" + html_of(fact, longest_fact) + "</span>";
         const std::string_view kind = kind_names[static_cast<std::size_t>(finding.kind)];
+        const char* const open_attribute = list_.empty() ? " open" : "";
+        const std::string title =
+            has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "";
         list_ += fmt::format(
             "<details class=\"{0}\"{1}><summary><span class=\"kind\">{7}</span> {5}"
             "<code>{2}</code> "
             "<span class=\"rate\">{3}</span> <span class=\"sentence\">{4}</span>{6}</summary>\n"
             "<div class=\"story\">",
-            kind, list_.empty() ? " open" : "", html_of(finding.id, longest_name),
-            rate_of(finding, page_.runs), html_of(loss_sentence(finding, details)),
-            has_title ? "<b>" + html_of(finding.title, longest_name) + "</b> " : "", facts,
+            kind, open_attribute, html_of(finding.id, longest_name), rate_of(finding, page_.runs),
+            html_of(loss_sentence(finding, details)), title, facts,
             finding.label.empty() ? kind : finding.label);
         if (has_details)
             add_failure_details(*details);

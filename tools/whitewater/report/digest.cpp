@@ -50,6 +50,7 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
     constexpr std::array statuses = {"found", "new",  "unattributed", "old",
                                      "known", "gone", "fixed"};
     const scenarios::Finding& finding = failure.finding;
+    // An ID from --known has no finding of its own. Its verdict is `passed`, and becomes null.
     return {{"status", statuses[static_cast<std::size_t>(failure.status)]},
             {"id", finding.id},
             {"title", title_of(failure)},

@@ -68,6 +68,7 @@ std::string markdown_section(const ListedFailure& failure) {
         text += "The first difference from the base:\n\n" +
                 fenced("text", failure.first_difference, max_difference_bytes) + "\n";
     text += markdown_line(failure.reason);
+    // facts_about() would give the similar bugs as plain text. They follow below, as Markdown.
     ListedFailure without_links = failure;
     without_links.resembles.clear();
     for (const std::string& fact : facts_about(without_links, Length::complete))

@@ -22,6 +22,7 @@ constexpr std::size_t text_width = 80 - label_width;
 // reason to show, so one line each would only take room.
 std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> failures) {
     constexpr std::size_t few = 5;
+    // An entry from --known has only an ID, and the verdict `passed` in place of a real one.
     const auto is_known_by_id = [](const ListedFailure& failure) {
         return failure.status == ListedFailure::Status::known &&
                failure.finding.verdict == scenarios::Verdict::passed && failure.reason.empty();
@@ -49,6 +50,7 @@ class DigestText {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
         const std::vector<ListedFailure> failures =
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
+        // The first old failure prints this line and empties it. add() then ignores the empty text.
         std::string old_failures = old_failures_line(failures);
         for (const ListedFailure& failure : failures) {
             if (failure.needs_attention() || !is_brief())
@@ -58,6 +60,7 @@ class DigestText {
             else
                 add_one_line(failure);
         }
+        // A paragraph ends with an empty line of its own, but a single line doesn't.
         if (is_brief() && !failures.empty() && !failures.back().needs_attention()) text_ += "\n";
         add_notes(digest);
         const char* gap = columns_ == 0 || digest.next.empty() ? "" : "\n";  // only on a terminal
@@ -142,6 +145,7 @@ class DigestText {
         // Shorten the sentence only if a run or a folder has the rest. A problem of the whole
         // campaign has neither, and its sentence ends with what to do.
         const bool has_more = failure.runs > 0 || !failure.folder.empty();
+        // In the brief form, the saved opening replaces the sentence.
         if (!failure.was_printed && !(is_brief() && saved.opening))
             add(is_brief() && has_more ? summary_opening(failure.finding)
                                        : failure.finding.sentence);

@@ -15,6 +15,7 @@ namespace {
 // Escapes text for an attribute or an element. XML has no way to write control characters,
 // malformed UTF-8, U+FFFE, or U+FFFF, so these get a backslash.
 std::string xml_escaped(const std::string& raw) {
+    // This handles control characters and malformed UTF-8, and the loop handles the rest.
     const std::string text = printable_lines(raw);
     std::string escaped;
     for (std::string_view rest = text; !rest.empty();) {

@@ -40,6 +40,8 @@ OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
 // Returns one step of the explanation, with the events, entries, and servers that the page
 // highlights for it. A step that violates a check gets a title, from the finding at the same event.
 OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Finding>& findings) {
+    // The title depends on the subcase, which only the finding has. The first of a step's events is
+    // its own, and the others support it.
     scenarios::Subcase subcase{};
     for (const scenarios::Finding& finding : findings)
         if (finding.name == step.check && finding.event == step.events.front())
@@ -88,7 +90,10 @@ std::string report_json(const ReplayReport& report) {
     json["cause"] = report.cause;
     if (!report.opening.losses.empty()) json["opening"] = opening_json(report.opening);
     json["reproduction"] = report.reproduction;
-    std::string text = json.dump(-1, ' ', true, OrderedJson::error_handler_t::replace);
+    constexpr int one_line = -1;
+    constexpr bool only_ascii = true;
+    // Malformed UTF-8 is replaced, because dump() would otherwise throw.
+    std::string text = json.dump(one_line, ' ', only_ascii, OrderedJson::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.
     for (std::size_t bracket = text.find('<'); bracket != std::string::npos;
          bracket = text.find('<', bracket))
