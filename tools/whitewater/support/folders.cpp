@@ -104,7 +104,7 @@ Result<std::vector<std::string>> files_below(const std::string& folder,
 // visits each real path only once. A folder of Jepsen has one history in several forms, so it gives
 // only one file.
 Result<std::vector<std::string>> files_in_folder(const std::string& folder) {
-    std::set<std::pair<std::string, std::string>> files;
+    std::set<std::pair<std::string, std::string>> files;  // the key for sorting, and the path
     std::set<fs::path> seen;
     std::deque<std::string> waiting{folder};  // links come last, so a file keeps its own name
     while (!waiting.empty()) {

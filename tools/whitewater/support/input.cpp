@@ -32,6 +32,7 @@ Encoding encoding_of(ByteView bytes) {
     const std::string_view start = as_text(bytes).substr(0, sniffed_bytes);
     if (start.starts_with("\x1F\x8B")) return Encoding::gzip;
     if (sim::is_binary_trace(bytes)) return Encoding::binary;
+    // Test for UTF-32 first, because its little-endian mark begins with that of UTF-16.
     if (start.starts_with("\xFF\xFE\0\0"sv) || start.starts_with("\0\0\xFE\xFF"sv))
         return Encoding::utf32;
     // Tests whether each pair of bytes has its character at this offset, and a zero at the other.
@@ -79,6 +80,8 @@ Result<Bytes> read_up_to_limit(std::FILE* file, const std::string& name) {
         const ByteView part(block.data(), count);
         if (bytes.empty() && encoding_of(part) == Encoding::binary && !sim::is_binary_trace(part))
             return Bytes(part.begin(), part.end());
+        // A known size rejects a large file at its first block. A pipe fails once it has given too
+        // much.
         if (std::max<std::uint64_t>(unknown_size ? 0 : size, bytes.size() + count) >
             max_input_bytes)
             return too_large_input(name);
@@ -99,6 +102,7 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
     constexpr std::uint64_t usual_ratio = 16;
     Bytes bytes(std::min(usual_ratio * packed.size(), max_input_bytes));
     std::size_t size = 0;
+    // Zero bytes after the last member are only padding.
     while (std::any_of(packed.begin(), packed.end(), [](std::uint8_t byte) { return byte != 0; })) {
         std::size_t bytes_read = 0;
         std::size_t bytes_written = 0;
@@ -194,6 +198,7 @@ Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
     if (encoding == Encoding::utf32) return about(name, "this is UTF-32; save it as UTF-8");
     if (encoding == Encoding::utf16_little || encoding == Encoding::utf16_big)
         bytes = from_utf16(bytes, encoding);
+    // The encoding is still gzip if the file was packed twice. Such bytes are no text either.
     if (encoding != Encoding::binary && encoding != Encoding::gzip) strip_file_markers(bytes);
     return bytes;
 }

@@ -30,6 +30,7 @@ std::size_t size_of_shell_word(std::string_view command) {
             quote = 0;
         }
     }
+    // A backslash at the very end has moved `size` past the text.
     return std::min(size, command.size());
 }
 
@@ -37,6 +38,7 @@ std::size_t size_of_shell_word(std::string_view command) {
 std::vector<std::string> parts_of_command(std::string_view command, std::size_t room) {
     std::vector<std::string> parts;
     for (bool follows_option = false; !command.empty();) {
+        // A comment is one part up to the end, because a backslash can't continue it.
         const bool is_comment = command.starts_with('#');
         const std::string word(
             command.substr(0, is_comment ? std::string_view::npos : size_of_shell_word(command)));
@@ -65,6 +67,7 @@ std::string wrapped_command(std::string_view line, std::size_t width, std::size_
     for (const std::string& part : parts_of_command(line.substr(indent), width - margins)) {
         const std::size_t size = count_characters(part);
         const std::size_t needed = size + continuation;
+        // `column` is 0 only before the first part, whose indentation is already in `result`.
         if (column == 0) {
             column = indent;
         } else if (column + 1 + needed <= width) {
@@ -118,6 +121,7 @@ std::string wrapped_lines(std::string_view text, std::size_t width, std::size_t 
         const std::string_view line = take_line(rest);
         const std::size_t indent = std::min(line.find_first_not_of(' '), line.size());
         const bool is_command = indent > 0 && line.substr(indent).starts_with("whitewater ");
+        // A line also stays whole if its indentation leaves no room, as with a `width` of 0.
         const bool stays_whole = indent + extra_indent >= width || starts_with_carets(rest);
         std::string lines;
         if (stays_whole)

@@ -121,6 +121,7 @@ std::string highlighted(std::string_view line) {
     for (const LineStart& start : line_starts)
         if (start.indent == indent && words.starts_with(start.words))
             return painted_start(line, start);
+    // An arrow in the heading marks the step that is the cause (explanation_text.cpp).
     if (is_step_heading(words))
         return with_part_painted(
             line, indent, std::string_view::npos,
