@@ -58,6 +58,7 @@ std::string wrapped(std::string_view text, std::size_t width, std::size_t indent
     if (count_characters(text) <= width) return std::string(text);
     std::string result;
     std::size_t used = 0;
+    // `gap` counts the spaces before the next word, and `used` the characters on the last line.
     for (std::size_t gap = 0; (gap = text.find_first_not_of(' ')) != std::string_view::npos;) {
         const std::string_view word = text.substr(gap, text.find(' ', gap) - gap);
         const std::size_t size = count_characters(word);
@@ -67,6 +68,7 @@ std::string wrapped(std::string_view text, std::size_t width, std::size_t indent
             used = 0;
             gap = indent;
         }
+        // Indent a word less if that makes it fit on its line.
         if (used == 0 && size <= width) gap = std::min(gap, width - size);
         result.append(gap, ' ').append(word);
         used += gap + size;

@@ -60,6 +60,7 @@ std::vector<const Finding*> leading_findings(const std::vector<Finding>& finding
                                              const std::string& harm_id) {
     if (findings.empty()) return {};
     const Finding* gravest = &findings.front();
+    // One ID can occur as a harm and as a hazard. A lower gravity is worse.
     for (const Finding& finding : findings)
         if (finding.id == gravest->id && finding.gravity < gravest->gravity) gravest = &finding;
     for (const Finding& finding : findings) {
@@ -112,6 +113,7 @@ std::string to_text(const ShortExplanation& explanation, std::size_t indent, std
         const std::string time = time_with_six_decimals(event.record.time);
         add_line(fmt::format("{} {:>10}  ", mark, time), event.sentence);
     }
+    // A warning that the stalled Raft keeps logging takes the place of the last line of its log.
     if (!explanation.log.empty() && explanation.complaint.empty())
         add_line("log: ", explanation.log.back());
     add_line("", explanation.complaint);

@@ -58,6 +58,7 @@ std::string stuck_threads(std::string_view stacks) {
     constexpr std::size_t frames_of_a_loop = 2;
     const std::vector<std::string_view> lines = lines_of(stacks);
     std::vector<std::string> stuck;
+    // Each round takes one thread: a line with its state and top frame, and then its callers.
     for (auto first = lines.begin(); first != lines.end();) {
         const auto end = std::find_if(first + 1, lines.end(), [](std::string_view line) {
             return !has_any(line, {" called by "});
@@ -66,8 +67,9 @@ std::string stuck_threads(std::string_view stacks) {
                              std::any_of(first, end, [](std::string_view line) {
                                  return !has_any(line, {" main."});
                              });
+        const bool has_waited_long = has_any(*first, {" for "});
         const bool is_idle = has_any(*first, {" in select", " in chan receive", " in sleep"}) &&
-                             !(is_deep && has_any(*first, {" for "}));
+                             !(is_deep && has_waited_long);
         const bool listens = has_any(*first, {" net.(*netFD).accept ", " net.(*netFD).Read "});
         for (; first != end; ++first)
             if (!is_idle && !listens) stuck.emplace_back(*first);

@@ -87,10 +87,13 @@ const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
 std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,
                        std::size_t most_words) {
     const kv::Sentence* const cause = sentence_of_cause(run);
+    // Without a cause, the sentences nearest to the end of the run are kept.
     const sim::Seq center = cause != nullptr ? run.explanation.cause : run.trace.records.size();
     std::vector<std::string> lines;
+    // Each line's rank, its distance from `center` in events, and its index in `lines`.
     std::vector<std::tuple<StoryRank, sim::Seq, std::size_t>> order;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
+        // The first event is the sentence's own. Events are numbered from 1.
         const sim::Seq event = sentence.events.front();
         std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
         if (&sentence == cause && run.explanation.is_decision)
@@ -101,8 +104,8 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         if (words.empty()) continue;
         const StoryRank rank = is_outside_raft_log(run) ? rank_beyond_raft(event, run)
                                                         : story_rank(sentence, run.trace, above);
-        order.emplace_back(&sentence == cause ? StoryRank::cause : rank,
-                           std::max(event, center) - std::min(event, center), lines.size());
+        const sim::Seq distance = std::max(event, center) - std::min(event, center);
+        order.emplace_back(&sentence == cause ? StoryRank::cause : rank, distance, lines.size());
         lines.push_back(
             fmt::format("- {}: {}\n", to_text(run.trace.records[event - 1].time), words));
     }
@@ -113,6 +116,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         if (used < most_words) {
             used += word_count(lines[i]);
         } else {
+            // Erasing the line would shift the indexes in `order`.
             lines[i].clear();
             ++left_out;
         }

@@ -15,7 +15,9 @@ namespace {
 // be the only one that shows a fix, and a sample of a long search would mostly leave it out.
 std::vector<RunOfChange> passed_runs_to_repeat(std::vector<RunOfChange> runs,
                                                std::uint64_t budget) {
+    // Only a run that has plainly passed has a fingerprint.
     std::erase_if(runs, [](const RunOfChange& run) { return run.fingerprint == 0; });
+    // Sorting by a hash shuffles the runs in the same way, whatever order they came in.
     const auto place = [](const RunOfChange& passed) {
         return std::pair(combine(passed.run.seed, passed.run.scenario), passed.run);
     };
@@ -83,7 +85,7 @@ void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
         for (std::size_t i = passed_.repeated; i < runs.size() && trials.size() < runs_at_once; ++i)
             trials.push_back({runs[i].run, {}, event_limit_for_rerun(runs[i].events)});
         const std::vector<RunResult> results = base_.run(trials);
-        if (results.size() < trials.size()) break;
+        if (results.size() < trials.size()) break;  // interrupted by Ctrl-C
         for (const RunResult& result : results) {
             const RunOfChange& original = runs[passed_.repeated++];
             spent_ += result.figures.records;
@@ -105,10 +107,12 @@ void ChangeEffects::confirm_fixes(std::uint64_t budget) {
     VersionComparison reversed(base_, change_, budget);
     reversed.add(suspects);
     reversed.decide_rest();
+    // A failure that is new in the base, compared with the change, is one that the change fixes.
     const auto is_fixed = [](const auto& entry) {
         return entry.second.suspect.attribution == Attribution::is_new;
     };
     for (const auto& [id, by_length] : candidates_) {
+        // The candidates are ordered by their number of events, so this finds the shortest run.
         const auto fixed = std::find_if(by_length.begin(), by_length.end(), is_fixed);
         if (fixed != by_length.end()) fixes_.push_back(fixed->second);
     }

@@ -95,11 +95,12 @@ std::vector<std::pair<Suspect, SuspectedFailure*>> ChangeTriage::frequent_conseq
     std::vector<std::pair<Suspect, SuspectedFailure*>> consequences;
     for (auto& [id, origins] : origins_by_id) {
         if (origins.size() < min_failures) continue;
+        // Keep only the shortest runs, which are the cheapest to repeat.
         origins.erase(std::next(origins.begin(), min_failures), origins.end());
         for (const auto& [events, origin] : origins) {
             Suspect consequence = suspect_of(origin->failure);
             consequence.id = id;
-            consequence.event = 0;
+            consequence.event = 0;  // unknown: the copied event is that of the first finding
             consequence.is_consequence = true;
             consequences.emplace_back(consequence, origin);
         }

@@ -52,6 +52,7 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
     for (const Suspect* suspect : suspects)
         trials.push_back({suspect->run, suspect->known, event_limit_for_rerun(suspect->events)});
     std::vector<RunResult> results = base_.run(trials);
+    // After Ctrl-C, there are fewer results than suspects.
     for (std::size_t i = 0; i < results.size(); ++i) {
         Suspect& suspect = *suspects[i];
         const RunResult& base_run = results[i];
@@ -60,11 +61,14 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
         // A crash in other words has to wait for decide_rest(). A later run may show that the
         // change has both crashes, and then they aren't the same.
         if (match_in(base_run, suspect.id) != nullptr) {
+            // This marks the suspect as old, and the board is of no further use.
             Scoreboard({&suspect}).add_original(suspect, base_run);
             evidence_[group_id_of(suspect.id)].is_in_base = true;
             continue;
         }
         suspect.lack_of_base = base_.lack_in(suspect.run);
+        // The base leaves out the options and steps that it lacks. If it still can't run the
+        // scenario, its result has no events.
         suspect.can_be_compared = suspect.lack_of_base.empty() || base_run.figures.records > 0;
         inquiry.most_events = event_limit_for(suspect, base_run);
         const std::uint64_t events_of_change = std::min(suspect.events, inquiry.most_events);
@@ -107,6 +111,7 @@ void VersionComparison::probe(Inquiry inquiry, EarlyEvidence& evidence) {
     Scoreboard board({&copy});
     board.allow_for_others(expected_suspects + inquiries_.size());
     board.add_original(copy, inquiry.base_run);
+    // A failure that is rare, or that the base has too, is left to decide_rest().
     while (board.is_open(copy) && copy.pairs.with_base == 0 && !copy.pairs.is_rare()) {
         Round round;
         while (round.size() < pairs_at_once) add_pair(inquiry, SeedChoice::fresh, round);
@@ -149,6 +154,8 @@ VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) 
     };
     const auto enqueue = [&](Inquiry& inquiry) {
         if (!board.is_open(*inquiry.suspect)) return;
+        // Without this limit, a tiny Raft would run very many pairs for a failure that never
+        // repeats.
         if (inquiry.pairs >= budget_for(inquiry) / budget_per_pair) return;
         const auto events = static_cast<double>(inquiry.spent + inquiry.cost);
         queue.emplace(events / board.weight_of(*inquiry.suspect), &inquiry);
@@ -157,6 +164,7 @@ VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) 
     Round round;
     while (!queue.empty() && round.size() < pairs_of_a_round) {
         Inquiry& next = *queue.extract(queue.begin()).mapped();
+        // Later suspects in the queue may look new, and then have a larger budget.
         if (spent_ >= budget_for(next)) continue;
         add_pair(next, board.seed_choice_for(*next.suspect, next.pairs + 1), round);
         enqueue(next);
@@ -178,6 +186,7 @@ bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
     const std::vector<RunResult> base_results = base_.run(trials);
     if (change_results.size() < change_trials.size() || base_results.size() < trials.size())
         return false;
+    // The change has no result for SeedChoice::close, so its results need their own iterator.
     auto change = change_results.begin();
     for (std::size_t i = 0; i < trials.size(); ++i) {
         Inquiry& inquiry = *round[i].first;
@@ -188,6 +197,7 @@ bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
             cost += change->figures.records + overhead_of_a_run;
             board.add(*inquiry.suspect, trials[i].seeding, *change++, base_results[i]);
         }
+        // add_pair() has already charged the expected cost.
         inquiry.spent = inquiry.spent + cost - inquiry.cost;
         spent_ = spent_ + cost - inquiry.cost;
     }

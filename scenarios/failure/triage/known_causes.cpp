@@ -34,8 +34,10 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
     for (const StillFailing& example : still_failing_)
         if (example.kept->folder == scenario && has_cause(failed.pattern, example.cause))
             return example.kept;
+    // add() keeps the causes with the most ingredients first.
     for (StillFailing& example : still_failing_) {
         if (!has_cause(failed.pattern, example.cause)) continue;
+        // Only runs of random scenarios count toward a cause's rate.
         if (!failed.is_drawn) return example.kept;
         if (has_risen(example.cause.rate, {example.random_runs + 1, random_runs_}, rise_of_known))
             continue;
@@ -58,9 +60,12 @@ std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) con
     if (nearest == nullptr) return {};
     const std::string name = std::filesystem::path(nearest->kept->folder).filename();
     const Ingredients missing = lacking(pattern, nearest->cause);
+    // The failure has all ingredients of the cause, so only its frequency sets it apart.
     if (missing.empty())
         return fmt::format("It resembles {}, which had only {} of {} runs.", name,
                            nearest->cause.rate.runs, nearest->cause.rate.total);
+    // The lower the kind of an ingredient, the more it tells. Many runs have a mere circumstance by
+    // chance.
     const auto telling = std::min_element(missing.begin(), missing.end(), [](auto& a, auto& b) {
         return kind_of_ingredient(a) < kind_of_ingredient(b);
     });

@@ -97,6 +97,8 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
     if (finding_of_change != nullptr && finding_of_change->id == too_many_events &&
         suspect.id != too_many_events && finding_of_change->at <= base.figures.ended)
         finding_of_change = nullptr;
+    // The matcher needs all of the change's IDs first. If the change has two crashes in different
+    // words, the one doesn't match the other in the base.
     for (const Finding& finding : change.findings) matcher_.add_id_of_change(finding.id);
     const bool is_in_base =
         matcher_.match_in_base(base, suspect.id,
@@ -105,6 +107,7 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
     // A related seed keeps the faults with which the change has failed, so it is biased against the
     // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair = seeding == SeedChoice::fresh || !group.is_in_base;
+    // If another failure ended the base's run too early, the base may have this bug, too.
     const bool is_cut_short =
         finding_of_change != nullptr && !is_in_base && has_ended_before(base, *finding_of_change);
     const bool is_in_change =
@@ -121,8 +124,9 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
     // that chance, so the threshold rises by one whenever their number doubles.
     const auto threshold = score_of_new + static_cast<std::int64_t>(std::bit_width(compared_ / 2));
     const bool is_new_by_group = group.pairs.score() >= threshold;
+    // The group's score alone isn't enough: this suspect must have failed with this seed, too.
     if (!is_in_change || (suspect.pairs.score() < threshold && !is_new_by_group)) return;
-    if (is_new_by_group) suspect.pairs = group.pairs;
+    if (is_new_by_group) suspect.pairs = group.pairs;  // evidence_for() prints these counts
     suspect.attribution = Attribution::is_new;
     group.is_new = true;
 }
