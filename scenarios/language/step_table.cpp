@@ -122,6 +122,7 @@ class MemberFollower {
             if (const auto* on = std::get_if<OnMachines>(&fault->fault);
                 on && is_permanent(on->fault))
                 wiped_.push_back(on->who);
+        // Go on only for a change of members. `snapshot` and the kinds after it change none.
         const auto* request = std::get_if<Administration>(&step.action);
         if (request == nullptr || request->kind == Kind::transfer ||
             request->kind >= Kind::snapshot)
@@ -132,6 +133,7 @@ class MemberFollower {
         const std::optional<NodeSet> who = literal_nodes(request->who);
         const std::optional<NodeSet> learners =
             literal_nodes(request->learners.value_or(Selector{}));
+        // A selector such as `leader` depends on the run, so from then on the voters are unknown.
         is_certain_ = is_certain_ && who && learners;
         if (is_certain_) change(request->kind, *who, *learners, rows);
         if (request->lasting) is_certain_ = false;  // it may fail
@@ -143,6 +145,7 @@ class MemberFollower {
     // Applies a change of members to the known voters, and appends a row for each special case that
     // it causes: a voter becomes a learner, a removed server returns, or few voters remain.
     void change(Kind kind, NodeSet who, NodeSet learners, StepRows& rows) {
+        // Only `members A learners B` has `learners`. For `add A as learner`, they are in `who`.
         const NodeSet new_learners = kind == Kind::add_learner ? who : learners;
         if (!(new_learners & voters_).is_empty()) rows.push_back(&step_row("demotion"));
         if (kind != Kind::remove && !(who & removed_).is_empty())
@@ -153,6 +156,7 @@ class MemberFollower {
         } else if (kind == Kind::add || kind == Kind::promote) {
             voters_ = voters_ | who;
         } else {
+            // This is `remove` or `add_learner`. Either way, these servers no longer vote.
             if (kind == Kind::remove) removed_ = removed_ | who;
             voters_ = voters_ - who;
         }

@@ -46,12 +46,14 @@ std::optional<std::size_t> rejected_word(const std::string& line, FileSection se
     if (section == FileSection::chaos) {
         parse_chaos_clause(cursor);
     } else if (!is_setup_line(cursor)) {
-        cursor.accept("ideally");
+        cursor.accept("ideally");  // a prefix that parse_action() doesn't read
         parse_action(cursor);
     } else if (const auto parsed = parse(line + "\nwait 1s", ""); !parsed) {
+        // A line of the setup was parsed as a whole scenario, with one step that is always valid.
         cursor.fail({1, parsed.errors().front().place.column, 1}, "");
     }
     if (!cursor.failed()) return std::nullopt;
+    // Find the last token that begins at or before the mistake.
     std::size_t index = 0;
     while (index + 1 < lexed.tokens.size() &&
            lexed.tokens[index + 1].at.column <= cursor.mistake().at.column)
@@ -84,7 +86,10 @@ class CorrectionSearch {
         std::size_t wrong_word = 0;
     };
 
+    // Finds the first word of the draft that the parser rejects, and queues the draft by its cost.
+    // find() returns the cheapest draft that has no such word.
     void enqueue(Draft draft) {
+        // The names that one draft defines must not be known in other drafts.
         Scope scope = scope_;
         for (std::size_t i = 0; i < draft.lines.size() && !draft.wrong_line; ++i) {
             const std::string& line = draft.lines[i];
@@ -97,6 +102,7 @@ class CorrectionSearch {
         // Among the steps, "network loss 5%" rather means a fault than a line of the setup.
         if (!draft.wrong_line && section_ == FileSection::steps &&
             belongs_to_setup(draft.lines[0])) {
+            // Queue the valid line at a higher cost, and also as a wrong one, so that idioms apply.
             queue_.emplace(draft.cost + cost_of_move_to_setup, draft);
             draft.wrong_line = 0;
         }
@@ -115,6 +121,7 @@ class CorrectionSearch {
             }
             const std::string indentation = old.substr(0, old.find_first_not_of(' '));
             for (const std::string& line : lines) {
+                // An empty line corrects nothing, so the whole change is dropped.
                 if (line.empty()) return;
                 changed.lines.push_back(indentation + line);
             }
@@ -122,6 +129,8 @@ class CorrectionSearch {
         enqueue(std::move(changed));
     }
 
+    // Enqueues each draft that is one change away: by an idiom, a synonym, or a corrected typo.
+    // REQUIRES: the draft has a wrong line.
     void expand(const Draft& draft) {
         const LineWords phrase = phrase_of(draft.lines[draft.wrong_line.value()]);
         if (phrase.size() > max_corrected_words) return;
@@ -129,8 +138,10 @@ class CorrectionSearch {
             for (const Rewording& rewording : pattern.reword(phrase, scope_))
                 enqueue_change(draft, rewording.lines,
                                1 + rewording.dropped_words * cost_of_dropped_word);
+        // A chaos clause may only lack its timing.
         if (section_ == FileSection::chaos)
             enqueue_change(draft, {line_of(phrase) + " every 1s..2s for 500ms"}, 1);
+        // If the line ends too early, the mistake is at its end, and there is no word to replace.
         if (draft.wrong_word >= phrase.size()) return;
         const auto replace_word = [&](const std::string& word, std::size_t cost) {
             LineWords changed = phrase;

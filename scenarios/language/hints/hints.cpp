@@ -107,6 +107,7 @@ class HintWriter {
         drop_other_guess(message, correction);
         HintLines hints = hints_from(correction, lexed);
         const std::string indentation(static_cast<std::size_t>(lexed.indent), ' ');
+        // The lines below get their hints as if the user had accepted this correction.
         for (const std::string& corrected : correction) follow(indentation + corrected);
         return hints.empty() ? hints_from_examples(phrase) : hints;
     }
@@ -142,6 +143,8 @@ class HintWriter {
         return missing;
     }
 
+    // Turns a correction of the line `written` into hints: the lines to write in its place, those
+    // to add to the setup, and the idioms' remarks, which begin with "# ".
     HintLines hints_from(const HintLines& correction, const LexedLine& written) {
         HintLines in_place;
         HintLines in_setup = missing_setup(correction);
@@ -157,6 +160,7 @@ class HintWriter {
         }
         if (in_place.empty() && remarks.empty()) remarks.emplace_back("Then delete this line.");
         HintLines hints;
+        // Don't suggest the very line that the user wrote. Then only the setup has to change.
         if (in_place.size() != 1 || !has_same_words(lex_line(in_place[0], 1), written))
             add_hint_block(hints, "you probably meant:", in_place);
         add_hint_block(hints, "above the first step, write:", in_setup);
@@ -191,9 +195,11 @@ Result<Scenario> parse_with_hints(std::string_view text, const std::string& file
     std::vector<Diagnostic> mistakes = scenario.errors();
     std::map<int, Diagnostic*> first_by_line;
     for (Diagnostic& mistake : mistakes)
+        // Only a mistake at a place in a line gets hints. emplace() keeps the first of each line.
         if (mistake.place.column > 0 && !mistake.source_line.empty())
             first_by_line.emplace(mistake.place.line, &mistake);
     HintWriter writer(lines.value());
+    // The writer sees the correct lines, too, because they define names and open chaos blocks.
     int number = 0;
     for (const std::string& line : lines.value()) {
         if (const auto wrong = first_by_line.find(++number); wrong != first_by_line.end())

@@ -21,12 +21,15 @@ bool is_negation(std::string_view word) {
            word.ends_with("n't");
 }
 
+// Returns true if `word` can stand for this part of an idiom. The comment on Idiom lists the
+// letters. A range such as "n1..n3" or "1s..2s" is judged by its lower end.
 bool fits_part(const IdiomPattern::Part& part, std::string_view word, const Scope& scope) {
     const std::string_view lower_end = word.substr(0, word.find(".."));
     switch (part.placeholder) {
-        case 0:
+        case 0:  // no placeholder, but a list of words
             return std::count(part.choices.begin(), part.choices.end(), folded(word)) > 0;
         case '.':
+            // These words are dropped, and dropping "not" would suggest the opposite of the line.
             return !is_negation(word);
         case 'A':
         case 'B':
@@ -48,7 +51,7 @@ bool fits_part(const IdiomPattern::Part& part, std::string_view word, const Scop
             return !value_for<Comparison>(word).has_value() && !is_negation(word);
         case 'W':
             return word == "expect" || word == "await" || word == "always" || word == "never";
-        default:
+        default:  // X and Y
             return true;
     }
 }
@@ -67,6 +70,8 @@ class PhraseMatcher {
         const IdiomPattern::Part& part = parts.front();
         const bool repeats = std::string_view("ABXY.").find(part.placeholder) != std::string::npos;
         const std::size_t most = repeats ? words.size() : std::min<std::size_t>(words.size(), 1);
+        // Let the part take one more word in each round. Earlier rounds have checked the other
+        // words, and once a word doesn't fit, no longer match can.
         for (std::size_t count = part.is_optional ? 0 : 1; count <= most; ++count) {
             if (count > 0 && !fits_part(part, words[count - 1], scope_)) return;
             captures_[part.placeholder] = words.first(count);

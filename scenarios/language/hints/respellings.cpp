@@ -50,13 +50,16 @@ std::vector<std::string> quantity_forms(std::string word) {
         return {word + (*count < least_milliseconds ? "s" : "ms"), word + "%", "n" + word};
     const std::size_t unit_begin = word.find_last_of("0123456789") + 1;
     const std::string unit = word.substr(unit_begin);
+    // A fraction such as 0.3 may mean 0.3s or 30%. Reading "0.3%" gives a hundredth of the latter.
     if (const auto hundredth = read_ratio(word + "%").value)
         return {word + "s", to_text(Ratio{hundredth->ppm * 100})};
+    // "10-50ms" becomes "10..50ms", and a later change of the draft makes that "10ms..50ms".
     if (const std::size_t dash = word.find('-'); dash != std::string::npos)
         return {word.replace(dash, 1, "..")};
     if (const std::size_t dots = word.find(".."); dots != std::string::npos)
         return {word.insert(dots, unit)};
     if (is_unit(unit)) return {};
+    // "5sec" becomes "5 sec", two words that the next change of the draft can match.
     return {word.insert(unit_begin, " ")};
 }
 
@@ -69,6 +72,8 @@ std::vector<std::string> synonyms_of(const std::string& word) {
     std::vector<std::string_view> keywords(all_keywords().begin(), all_keywords().end());
     for (const std::string_view keyword : keywords)
         if (folded(keyword) == form) synonyms.emplace_back(keyword);
+    // our_word_for() gives one answer, which starts with one of `keywords`. Removing that keyword
+    // brings up the next answer, and ends the loop at last.
     for (const std::string& spelling : {word, form}) {
         for (std::string_view ours = our_word_for(spelling, keywords); !ours.empty();
              ours = our_word_for(spelling, keywords)) {

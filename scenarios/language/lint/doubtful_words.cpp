@@ -54,6 +54,8 @@ class WordsCheck {
   public:
     explicit WordsCheck(const Scenario& scenario) : scenario_(scenario) {}
 
+    // Returns the warnings about words that are valid, but probably don't mean what the user
+    // thinks.
     std::vector<Warning> find() {
         int number = 0;
         for (const std::string& text : scenario_.source.lines) check_line(text, ++number);
@@ -64,6 +66,8 @@ class WordsCheck {
             if (const Condition* condition = condition_of(step)) check_condition(*condition);
             if (!repeats.empty()) check_tabs(repeats.back()->at, step.at);
             if (before != nullptr) check_profile(*before, step);
+            // Leave the blocks that have ended. check_tabs() comes first, because a wrong mix of
+            // tabs and spaces can be what ended the block.
             repeats.resize(std::min<std::size_t>(repeats.size(), step.depth));
             if (std::holds_alternative<Repeat>(step.action)) repeats.push_back(&step);
             before = &step;
@@ -75,6 +79,7 @@ class WordsCheck {
     }
 
   private:
+    // Warns of text that the lexer reads differently from how it looks.
     void check_line(const std::string& text, int number) {
         const LexedLine line = lex_line(text, number);
         const std::vector<Token>& tokens = line.tokens;
@@ -86,10 +91,13 @@ class WordsCheck {
             if (are_adjacent(tokens[i - 1], tokens[i]))
                 warn(tokens[i].at, "this counts as a word of its own; put a space before it");
         if (line.comment.empty()) return;
+        // A line always has an `end` token. Its column counts characters from 1, and `used` counts
+        // the bytes before it.
         const Spot end = tokens.back().at;
         const std::size_t used =
             first_characters(text, static_cast<std::size_t>(end.column) - 1).size();
         const std::string_view rest = std::string_view(text).substr(used);
+        // In "get x #1 -> 2", the comment swallows the expected outcome.
         const bool hides_outcome = line.comment.size() > 1 && line.comment[1] != ' ' &&
                                    line.comment.find("->") != std::string::npos;
         if (!line.is_blank() && (rest.starts_with('#') || hides_outcome))
@@ -130,6 +138,7 @@ class WordsCheck {
     // Warns of a `restart` before any step that could have stopped a server.
     void check_first_restart() {
         for (const Step& step : scenario_.steps) {
+            // After a chaos or a change of members, a server may be down.
             if (std::holds_alternative<Chaos>(step.action) ||
                 std::holds_alternative<Administration>(step.action))
                 return;
@@ -137,6 +146,8 @@ class WordsCheck {
             const auto* machines =
                 fault != nullptr ? std::get_if<OnMachines>(&fault->fault) : nullptr;
             if (machines == nullptr) continue;
+            // Only the first fault of machines is judged, because it may stop a server. With `just
+            // in case` or `lenient on`, a restart is allowed to have no effect.
             if (std::holds_alternative<Restart>(machines->fault) && !fault->is_precaution &&
                 !scenario_.setup.is_lenient)
                 warn(step.at,
@@ -165,6 +176,9 @@ class WordsCheck {
         if (const auto* nodes = std::get_if<Selector>(&let.value)) check_selector(*nodes);
         if (const auto* term = std::get_if<TermOf>(&let.value)) check_selector(term->who);
     }
+    // Warns of `learners` where it selects the present learners, but reads as if it made new ones:
+    // in `add n4 learners`, and in the middle of `members`. Also warns of a transfer to several
+    // nodes.
     void check(const Administration& request, const Spot& /*place*/) {
         check_selector(request.who);
         const std::vector<SelectorItem>& items = request.who.items;
@@ -196,11 +210,14 @@ class WordsCheck {
         }
     }
 
+    // Warns of a node that two groups of a partition name.
     void check_groups(const Partition& partition) {
         std::set<std::string> earlier;
         for (const Selector& group : partition.groups) {
             std::set<std::string> own;
             for (const SelectorItem& item : group.items) {
+                // Only a node, a name, or `leader` certainly means the same in both groups, and
+                // `except` may take it out again.
                 if (!group.except.empty() || !(is_named(item) || item.pick == Pick::leader))
                     continue;
                 const std::string name = print_selector({{item}, {}, {}});
@@ -208,6 +225,7 @@ class WordsCheck {
                     warn(item.at, "this is in two groups, so it reaches both");
                 own.insert(name);
             }
+            // Merge only now, because a node that one group names twice is harmless.
             earlier.merge(own);
         }
     }
@@ -223,6 +241,7 @@ class WordsCheck {
             (operation.kind == OperationKind::cas && operand == "as"))
             warn(place, fmt::format("'{} {}' counts as operands here; some seem to be missing",
                                     operand, print_text(operation.value)));
+        // After `put x none`, check_outcomes() warns that `get x -> none` doesn't mean that value.
         if (value_for<Outcome::Kind>(operation.value))
             outcome_values_.emplace(operation.key, operation.value);
         if (operation.kind == OperationKind::get) check_outcomes(operation, place);
@@ -303,6 +322,8 @@ class WordsCheck {
         check_selector(links.to);
     }
 
+    // Warns of a selector such as `followers n2 n3`. It reads as "the followers n2 and n3", but
+    // selects all followers, and also n2 and n3.
     void check_selector(const Selector& selector) {
         for (const auto* items : {&selector.items, &selector.except}) {
             const SelectorItem* before = nullptr;

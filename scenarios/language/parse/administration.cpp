@@ -20,6 +20,7 @@ void split_off_learners(Cursor& line, Administration& request) {
         return line.fail(word->at,
                          "write the voters and then the learners, without 'except': 'members n1 n2 "
                          "learners n3'; to let today's learners vote, write 'learners' last");
+    // The copy gives the learners a place in the source, for later errors.
     request.learners = request.who;
     request.learners->items.assign(word + 1, items.end());
     items.erase(word, items.end());
@@ -55,6 +56,7 @@ Administration parse_administration(Cursor& line, std::string_view statement) {
         line.expect("to", "transfer leadership to n2");
     }
     using enum Administration::Kind;
+    // The selector ends before "as" or "for". The lines below set the real kind.
     Administration request{snapshot, parse_selector(line, Naming::nodes, {"as", "for"})};
     if (statement == "snapshot") return request;
     if (statement == "transfer") request.kind = transfer;

@@ -113,6 +113,7 @@ class ConditionParser {
         if (read_address(word).letter == 'c') return read_best({ClientIdle{}});
         // A name from `let` takes precedence over an unreserved keyword, so adding a kind of
         // condition breaks no existing scenario.
+        // `leader` is also a selector, so leader_or_role() reads it.
         std::vector<Test> kinds;
         if (name == nullptr && !line_.is("leader"))
             for (Test& kind : condition_kinds())
@@ -121,7 +122,7 @@ class ConditionParser {
         if (!kinds.empty()) return read_best(kinds);
         if (selector_starts(line_) || line_.is("any")) return leader_or_role();
         unknown_condition();
-        return Converged{};
+        return Converged{};  // a placeholder, because the line has failed
     }
 
   private:
@@ -193,17 +194,19 @@ class ConditionParser {
                     line_.expect(keyword, "n1 is in joint configuration");
                 return IsJoint{std::move(who)};
             }
+            // In `leader is n1`, the user has put a node in place of the role.
             const std::string& word = line_.peek().text;
             if (read_address(word).letter != 0 || line_.scope().bound_on(word) > 0)
                 line_.fail_here(fmt::format("expected a role; write '{} is leader'", word));
             return HasRole{std::move(who), line_.word<Role>()};
         }
         refuse_comparison();
+        // Without "is", only `leader` and `leader among A` are conditions.
         const bool is_leader = who.items.size() == 1 && (who.items[0].pick == Pick::leader ||
                                                          who.items[0].pick == Pick::leader_among);
         if (is_leader && who.except.empty()) {
             if (who.items[0].pick == Pick::leader) return HasLeader{};
-            return HasLeader{std::move(who.items[0].argument[0])};
+            return HasLeader{std::move(who.items[0].argument[0])};  // the A of `leader among A`
         }
         if (is_leader) {
             line_.fail(line_.since(first), "to exclude nodes, write 'leader among all except ...'");

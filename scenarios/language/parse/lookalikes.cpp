@@ -57,6 +57,8 @@ std::optional<Lookalike> lookalike_in(const Token& word, const Spot& mistake) {
         const std::string_view character = rest.substr(0, character_size(rest));
         rest.remove_prefix(character.size());
         const std::uint32_t code = code_point(character);
+        // The positions are ordered, so a row with `at_an_end` also matches the first character,
+        // and one with `nowhere` matches only in a rejected word.
         SuspectPosition position = SuspectPosition::anywhere;
         if (spot.column == word.at.column)
             position = SuspectPosition::at_the_start;

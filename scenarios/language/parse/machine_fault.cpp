@@ -11,6 +11,7 @@ namespace {
 // Reads the moment of a crash, such as `before write #1` or `during stall #2`. Returns nullopt if
 // the line names none, so that the crash happens at once.
 std::optional<CrashAt> parse_crash_at(Cursor& line) {
+    // `during stall` is stored as `after`, which means the last moment of the stall.
     CrashAt trigger{CrashAt::Moment::after, CrashAt::IoAction::stall};
     if (line.accept("during")) {
         line.expect("stall", "during stall #1");
@@ -53,6 +54,8 @@ bool has_sign(const Token& token) {
 // If none matches, the line fails, and its error suggests the possible next words and `choices`.
 MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
                          std::vector<std::string_view> choices) {
+    // Each round reads one word. Every word in `words_so_far` has a space after it, so only whole
+    // words match. The caller's `choices` are alternatives to the first word only.
     for (std::string words_so_far;; choices.clear()) {
         const FaultRow* matching_row = nullptr;
         for (const FaultRow* row : rows) {
@@ -70,6 +73,7 @@ MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
             continue;
         }
         if (matching_row != nullptr) return std::get<MachineFault>(matching_row->what);
+        // The caller has checked that there are rows, and all of them have the same verb.
         const std::string_view verb = rows.front()->verb;
         const std::string_view part = verb == "apply" ? "state machine" : verb;
         line.fail_choice(fmt::format("what happens to the {}", part), choices);
@@ -137,6 +141,7 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
         if (is_step) choices = {"+200ms", "-200ms"};
     }
     MachineFault fault = parse_words(line, rows, choices);
+    // The row has given only the kind of fault. Its amount follows, if this kind has one.
     std::visit(
         [&](auto& kind_of_fault) {
             if constexpr (requires { kind_of_fault.by; })

@@ -90,6 +90,7 @@ std::string quoted(std::string_view text) {
     while (!text.empty()) {
         const std::string_view character = text.substr(0, character_size(text));
         text.remove_prefix(character.size());
+        // Each character of `escaped` is written as a backslash and the letter at the same index.
         constexpr std::string_view escaped = "\"\\\n\t\r";
         constexpr std::string_view letters = "\"\\ntr";
         if (const auto index = escaped.find(character); index != std::string_view::npos) {
