@@ -16,6 +16,8 @@ class Hello {
     // Reads the fields after the version of the protocol.
     explicit Hello(FrameReader& frame) {
         raft_.struct_size = sizeof raft_;
+        // The reads must follow the order of the fields in the frame. ww_raft holds only pointers,
+        // so keep() stores each text in `texts_`.
         raft_.name = keep(frame.text());
         if (texts_.back().empty()) raft_.name = "unnamed";
         raft_.version = keep(frame.text());
@@ -26,10 +28,12 @@ class Hello {
         raft_.header_version = std::max(frame.short_number(), 1U);
         raft_.obeys = frame.number();
         raft_.min_heartbeat_interval_ms = frame.short_number();
+        // Braces evaluate their elements from left to right, unlike the arguments of a call.
         frame.list(options_, [&] { return ww_option{keep(frame.text()), keep(frame.text())}; });
         frame.list(quorums_, [&] {
             return ww_quorum{frame.short_number(), frame.short_number(), frame.short_number()};
         });
+        // A program that was built with an older header doesn't send the remaining fields.
         if (raft_.header_version >= 6)
             if (const std::string option = frame.text(); !option.empty())
                 raft_.files_option = keep(option);

@@ -30,6 +30,7 @@ std::vector<TaskState> states_in(const std::string& folder) {
         if (entry->path().filename().string().find_first_not_of("0123456789") != std::string::npos)
             continue;
         std::string line;
+        // The program's name is in parentheses, and may itself contain newlines, spaces, and ')'.
         std::getline(std::ifstream(entry->path() / "stat"), line, '\0');
         TaskState state;
         std::istringstream(line) >> state.id;
@@ -41,6 +42,7 @@ std::vector<TaskState> states_in(const std::string& folder) {
         constexpr int user_time_field = 14;
         for (int field = parent_field + 1; field < user_time_field; ++field) fields >> skipped;
         long in_kernel = 0;
+        // If the task has ended since it was listed, `line` is empty, and all reads have failed.
         if (!(fields >> state.ticks >> in_kernel)) continue;
         state.ticks += in_kernel;
         states.push_back(state);
@@ -68,6 +70,8 @@ std::vector<pid_t> threads_of(pid_t process) {
 Descendants descendants_of(pid_t process) {
     const std::vector<TaskState> processes = states_in("/proc");
     Descendants descendants;
+    // This is a breadth-first search, with `descendants.processes` as its queue after `process`
+    // itself. The second bound ends it even if the listing, which isn't atomic, contains a cycle.
     for (std::size_t visited = 0;
          visited <= descendants.processes.size() && visited < processes.size(); ++visited) {
         const pid_t parent = visited == 0 ? process : descendants.processes[visited - 1];

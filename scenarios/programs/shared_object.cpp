@@ -11,6 +11,7 @@
 namespace whitewater::programs {
 
 Result<const ww_raft*> load_shared_object(const std::string& file) {
+    // dlopen() would look for a name without a slash in the library path, and not in this folder.
     const std::string path = std::filesystem::absolute(file);
     void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
     if (object == nullptr)

@@ -45,6 +45,7 @@ std::vector<std::string> split_simple_command(std::string_view command) {
             continue;
         }
         if (!std::exchange(is_in_word, true)) words.emplace_back();
+        // In "A=1 ./server", the first word sets a variable. Later words may contain "=".
         const bool is_assignment = c == '=' && words.size() == 1;
         if (!is_quoted && (is_assignment || for_the_shell.find(c) != std::string_view::npos))
             return {};
@@ -79,6 +80,8 @@ Executable::~Executable() {
 // indicates a C library, and a second one in our memory would corrupt our heap.
 bool Executable::read_segments() {
     Elf64_Ehdr header{};
+    // We neither relocate nor link, so the program must have fixed addresses (ET_EXEC), and must
+    // not ask for a dynamic linker (PT_INTERP).
     if (!read_struct(file_, 0, header) || std::memcmp(header.e_ident, ELFMAG, SELFMAG) != 0 ||
         header.e_type != ET_EXEC || header.e_machine != EM_X86_64)
         return false;
@@ -86,6 +89,7 @@ bool Executable::read_segments() {
     const auto size = static_cast<std::uint64_t>(::lseek(file_, 0, SEEK_END));
     for (std::size_t i = 0; i < header.e_phnum; ++i) {
         Elf64_Phdr segment{};
+        // The segment must lie within the file. Subtracting avoids an overflow of offset plus size.
         if (!read_struct(file_, header.e_phoff + i * sizeof segment, segment) ||
             segment.p_type == PT_INTERP || segment.p_type == PT_TLS || segment.p_offset > size ||
             segment.p_filesz > size - segment.p_offset)

@@ -24,6 +24,8 @@ struct Mailbox {
 
 // Returns what the kernel would put on the stack: arguments, environment, and auxiliary vector.
 std::vector<std::uint64_t> initial_stack_for(const Executable& executable, const char* variable) {
+    // The first word is argc. A null pointer ends the arguments, and another the environment. The
+    // words point into `executable` and `variable`, so those must stay alive.
     std::vector<std::uint64_t> words{executable.arguments().size()};
     const auto add = [&](const char* text) {
         words.push_back(reinterpret_cast<std::uint64_t>(text));
@@ -34,6 +36,7 @@ std::vector<std::uint64_t> initial_stack_for(const Executable& executable, const
     add("GOMAXPROCS=1");  // so Go idles while we run; of two values, the first wins
     for (char** inherited = environ; *inherited != nullptr; ++inherited) add(*inherited);
     add(nullptr);
+    // The program gets our own values of these entries. AT_NULL ends the vector, so it comes last.
     constexpr std::uint64_t types[] = {AT_PAGESZ, AT_RANDOM, AT_SYSINFO_EHDR, AT_SECURE, AT_NULL};
     for (const std::uint64_t type : types) words.insert(words.end(), {type, ::getauxval(type)});
     return words;

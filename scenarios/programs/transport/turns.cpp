@@ -204,6 +204,7 @@ bool is_supported() {
 // on one thread, so that a call costs no system call. Signals are blocked until the handlers are
 // routed.
 void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words) {
+    // The words go into the upper half, and the stack grows down from them into the lower half.
     const std::size_t half = stack_for_program.words.size() / 2;
     if (words.size() > half) {
         end_status = never_started;
@@ -220,6 +221,7 @@ void start_program(std::uint64_t entry, const std::vector<std::uint64_t>& words)
     mask_signals(SIG_BLOCK, 0);  // so the dynamic linker finds syscall() now
 
     void* waiting = coroutine_for(wait_for_program, stack_for_waiting);
+    // The program runs now. This call returns when its first turn is over, or when it has ended.
     whitewater_switch_stacks(&ours.stack, &waiting);
     const std::uint64_t mask = mask_signals(SIG_BLOCK, ~std::uint64_t{0});
     begin_our_turn();
