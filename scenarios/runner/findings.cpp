@@ -33,6 +33,9 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
         text.remove_prefix(broken_promise_prefix.size());
         if (failure.name == "failure") finding.subcase = Subcase::broken_promise;
     }
+    // There are two sources. `reported` comes from the fields that the guest has filled in, and
+    // wins if there are any. `printed` is parsed from the text, as earlier versions did, so it also
+    // gives the old IDs.
     const CrashReport reported{crash_reason(failure.kind, text),
                                first_own_function(failure.frames)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
@@ -47,6 +50,7 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
+    // All panics of a kit share one ID. --known still takes the specific one, through `old_id`.
     if (is_adapter_kit_panic(crash, failure.frames))
         finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");
 }
@@ -96,6 +100,7 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
+    // These IDs would be the same for every crash, so the reason and the place make a better one.
     if (id == "failure.reported" || id == "storage.reported" || id == "exit.program" ||
         id == "exception.uncaught") {
         finding.signature = failure.name;
@@ -151,12 +156,16 @@ Finding finding_of(const linearizability::Violation& violation,
     Finding finding =
         make_finding(Verdict::not_linearizable, "linearizability.no_order", violation.sentence);
     if (violation.is_stale_read) finding.subcase = Subcase::stale_read;
+    // The core begins with the first answer that can't be explained.
     const sim::Record wrong = result_of(violation.core.front());
     finding.at = wrong.time;
     finding.event = wrong.seq;
     finding.operations = violation.core;
+    // The last operations of the core matter only as a group, and there can be thousands.
     finding.operations.resize(violation.core.size() - violation.superseded_count);
     for (const OperationId op : finding.operations) {
+        // `seq` is 0 without an answer. `peer` is the server, and `term` and `a` are the term and
+        // the index of the operation's entry.
         const sim::Record answer = result_of(op);
         if (answer.seq != 0) finding.events.push_back(answer.seq);
         if (is_node(answer.peer)) add_once(finding.servers, answer.peer);

@@ -109,6 +109,8 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
     if (has(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
     if (!has(lines[0], " panicked at ") || has(lines[0], "/panicking.rs")) return std::nullopt;
+    // `rest` is "'message', src/log.rs:10:5" in the old form, and "src/log.rs:10:5:" in the new
+    // one.
     const std::string_view rest = after(lines[0], " panicked at ");
     const bool is_quoted = rest.starts_with('\'');
     std::string_view message;
@@ -117,6 +119,7 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     else if (lines.size() > 1)
         message = lines[1];
     CrashReport crash{fmt::format("panic: {}", message)};
+    // A quoted message may span several lines, and the file follows its closing quote.
     const auto end_of_quote = std::find_if(lines.begin(), lines.end(), [](std::string_view line) {
         return has(line, "', ") && has(line, ".rs:");
     });
@@ -124,8 +127,9 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
         crash = crash_in_file(crash.reason, rest);
     else if (end_of_quote != lines.end())
         crash = crash_in_file(crash.reason, end_of_quote->substr(end_of_quote->rfind("', ") + 3));
+    const std::size_t lines_through_message = is_quoted ? 1 : 2;
     crash.length = std::max<std::size_t>(
-        is_quoted ? 1 : 2,
+        lines_through_message,
         lines_through(lines,
                       {"RUST_BACKTRACE", "stack backtrace:", "cannot unwind", ". aborting."}));
     return crash;
@@ -140,10 +144,14 @@ std::optional<CrashReport> python_traceback(RemainingLines lines) {
     for (std::size_t i = 1; i < lines.size(); ++i) {
         if (!is_indented(lines[i])) {
             crash.reason = lines[i];
-            crash.line = i - std::min<std::size_t>(i, 9);  // the top frame comes last
+            // The top frame comes last, so a report quotes the lines just before the exception.
+            constexpr std::size_t lines_of_frames = 9;
+            crash.line = i - std::min(i, lines_of_frames);
             crash.length = i + 1;
             return crash;
         }
+        // A frame is '  File "raft.py", line 7, in step', and then its code, if Python has the
+        // source. Each frame overwrites the place, so the innermost one stays.
         if (!lines[i].starts_with("  File ") || i + 1 == lines.size()) continue;
         crash.old_place.name = after(lines[i], ", in ");
         crash.old_place.code = lines[i + 1].starts_with("    ") ? trimmed(lines[i + 1]) : "";
@@ -165,6 +173,7 @@ std::optional<CrashReport> thrown_error(RemainingLines lines) {
     CrashReport crash{std::string(reason)};
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && is_frame(lines[i]); ++i) {
+        // Frames of the Java or Node.js runtime don't tell one bug from another.
         if (has_any(lines[i], {"at java.", "at jdk.", "at sun.", "node:"})) continue;
         const std::string_view call = trimmed(before(after(lines[i], "at "), "("));
         if (crash.old_place.name.empty()) crash.old_place.name = call.substr(call.rfind('.') + 1);
@@ -197,17 +206,21 @@ std::optional<CrashReport> cpp_exception(RemainingLines lines) {
 // Parses the report of a sanitizer. UBSan prints one line with a file. The others print a heading
 // and a stack, whose first frame outside the runtime and the standard library is the crash's place.
 std::optional<CrashReport> sanitizer_report(RemainingLines lines) {
+    // UBSan prints "log.cpp:7:3: runtime error: ...". Go's "panic: runtime error: ..." has no such
+    // place. before() returns the whole line if the mark is missing.
     if (const std::string_view place = before(lines[0], ": runtime error: ");
         place != lines[0] && has(place, ":") && !has(place, " "))
         return crash_in_file(std::string(after(lines[0], ": runtime error: ")), place);
     if (!has(lines[0], "Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
         return std::nullopt;
+    // Keep the kind of error, such as "heap-use-after-free", without the address or process ID.
     CrashReport crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
     crash.length = lines_through(lines, {"Sanitizer", "==ABORTING"});
     for (const std::string_view line : lines) {
         if (!trimmed(line).starts_with('#') || !has(line, " in ") ||
             has_any(line, {" in __", " in std::", "sanitizer", "libasan", "libc.so", "/sysdeps/"}))
             continue;
+        // A frame is "#1 0x4f2 in Log::at(int) log.cpp:7". Its last word is the file.
         const std::string_view frame = after(line, " in ");
         const std::string function = function_in(frame.substr(0, frame.rfind(' ')));
         if (crash.old_place.name.empty()) crash.old_place.name = function;
@@ -286,6 +299,7 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
     constexpr std::size_t most_quoted = 12;
     const std::vector<std::string_view> lines = lines_of(standard_error);
     if (lines.empty()) return {};
+    // These are the names of the findings with which a program ends a run.
     const std::initializer_list<std::string_view> endings = {
         "exit", "crash", "assertion", "hang", "failure", "exception", "adapter"};
     // Quote the last lines only if the program ended the run. Other findings may lie long before

@@ -55,6 +55,8 @@ std::size_t leading_data_length(std::string_view text) {
 
 // Splits the text into words and numbers. A comparison is a word, too.
 std::vector<std::string> words_of(std::string_view text) {
+    // The first match wins, so longer signs come first. Arrows are listed without a word, or their
+    // ">" would count as a comparison.
     constexpr std::pair<std::string_view, const char*> signs[] = {
         {"->", ""},   {"=>", ""},   {"<=", "le"}, {">=", "ge"},
         {"==", "eq"}, {"!=", "ne"}, {"<", "lt"},  {">", "gt"}};
@@ -68,6 +70,7 @@ std::vector<std::string> words_of(std::string_view text) {
             if (*word != '\0') words.emplace_back(word);
             size = sign.size();
         }
+        // Skip data such as "{index: 7}", which differs from seed to seed, or else one character.
         if (size == 0) size = leading_data_length(text);
         text.remove_prefix(std::clamp<std::size_t>(size, 1, text.size()));
     }
@@ -137,6 +140,7 @@ std::string crash_id(const Finding& finding, std::string_view reason, const Cras
     const bool is_generic = words.size() <= 1 || is_generic_in_cpp(reason) ||
                             has_any(reason, {"runtime error", "NullPointer", "OutOfBounds",
                                              "unwrap()", "out of bounds"});
+    // The function's class, `owner`, is added only where the reason is too generic.
     std::string name =
         is_generic && !place.owner.empty() ? place.owner + " " + place.name : place.name;
     std::replace_if(

@@ -32,6 +32,7 @@ Exemption for_need(Feature feature, std::string what) {
 // Returns the kinds of messages between servers that the faults of the scenario must hit.
 std::set<MessageKind> selected_kinds(const Scenario& scenario) {
     std::set<MessageKind> kinds;
+    // A fault that is `just in case`, a precaution, is allowed to hit nothing.
     for (const Step& step : scenario.steps) {
         if (const auto* fault = std::get_if<FaultStep>(&step.action))
             if (const auto* on_links = std::get_if<OnLinks>(&fault->fault);
@@ -43,6 +44,7 @@ std::set<MessageKind> selected_kinds(const Scenario& scenario) {
                     on_links && !clause.is_precaution)
                     kinds.insert(on_links->message_kind);
     }
+    // `any` selects no kind, and requests and replies are messages of clients.
     for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
         kinds.erase(kind);
     return kinds;
@@ -69,6 +71,7 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         if (written.setup.raft.yields != Ratio{} || written.setup.raft.stalls != Ratio{})
             exemptions_.push_back(
                 for_lack_of(Feature::threads, "setting.stalls", "'raft yields' and 'raft stalls'"));
+        // The scenario is copied into `fitted_` only if something has to change.
         if (note_steps(lacking)) leave_out_steps(fitted_.emplace(written), lacking);
         leave_out_clauses(lacking);
         cover_own_election();

@@ -18,6 +18,8 @@ namespace {
 std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenario& scenario) {
     std::vector<Diagnostic> mistakes;
     const auto known = adapter == nullptr ? std::vector<std::string>() : adapter->operations();
+    // `request` is an Administration or a ChaosRequest, or null for any other action. Only `do`
+    // names an operation.
     const auto check = [&](const auto* request, const Spot& spot) {
         if (request == nullptr || request->operation.empty() ||
             std::count(known.begin(), known.end(), request->operation) > 0)

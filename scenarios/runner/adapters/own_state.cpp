@@ -41,6 +41,7 @@ bool fit_loads(Scenario& scenario, const GuestRaft& guest) {
         };
         if (load == nullptr || std::none_of(load->mix.begin(), load->mix.end(), is_lacking))
             continue;
+        // Take `put` out, too, and insert it again with all that the remaining kinds leave of 100%.
         std::erase_if(load->mix, [&](const Load::Share& part) {
             return is_lacking(part) || part.kind == OperationKind::put;
         });
@@ -49,7 +50,7 @@ bool fit_loads(Scenario& scenario, const GuestRaft& guest) {
         load->mix.insert(load->mix.begin(), {OperationKind::put, rest});
         has_changed = true;
     }
-    if (has_changed) label(scenario);
+    if (has_changed) label(scenario);  // the steps' texts still show the old mix
     return has_changed;
 }
 

@@ -32,6 +32,7 @@ std::string stack_lines(const Finding& finding, std::string_view stacks) {
     std::string text = "  threads that were waiting at the end:\n";
     std::string_view server;
     std::size_t count = 0;
+    // Each line begins with its server, as in "n1:", and the lines of one server are adjacent.
     for (const std::string_view line : lines_of(stacks)) {
         const std::string_view name = line.substr(0, line.find(':'));
         count = name == server ? count + 1 : 1;

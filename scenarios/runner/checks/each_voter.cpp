@@ -35,6 +35,7 @@ class EachVoter final : public ServiceCheck {
         const Time now = cluster_.world().now();
         const raft::Role role = cluster_.view(voter_).role;
         was_candidate_ |= role == raft::Role::pre_candidate || role == raft::Role::candidate;
+        // A Campaign holds the other servers back, so that this voter can win.
         if (campaign_) {
             if (campaign_->advance()) campaign_.reset();
         } else if (cluster_.leader(cluster_.servers()) == voter_) {
@@ -83,6 +84,7 @@ class EachVoter final : public ServiceCheck {
     // Returns the finding for a voter that has missed its deadline, with the facts that may excuse
     // it.
     Finding finding() const {
+        // A voter that has led, but is campaigning again, has lost its leadership.
         const bool is_elected = has_led_ && !campaign_;
         const char* const unserved = probe_.has_written() ? "read" : "write";
         const std::string problem =

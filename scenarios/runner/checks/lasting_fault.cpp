@@ -36,6 +36,7 @@ class LastingFault final : public ServiceCheck {
     // when the check is over: all rounds were served, no server could be spared for the fault, or a
     // round has missed its deadline, which sets `failure`.
     bool advance() override {
+        // `others_` are the servers outside the healthy majority, which get the fault.
         if (others_.is_empty()) {
             exemptions.push_back({"recovery.lasting_fault", "service under a lasting fault",
                                   "a majority needs all running members"});
@@ -44,8 +45,11 @@ class LastingFault final : public ServiceCheck {
         const Time now = cluster_.world().now();
         if (now >= next_flap_) flap();
         if (probe_.take_success()) {
+            // The round needed more than the usual time, so the result says why more was allowed.
             if (now > asked_since_ + limit_.usual()) exemptions = limit_.exemptions();
             if (++served_ == rounds) return true;
+            // The next round starts after an election timeout, in which the others may disrupt the
+            // leader.
             asked_since_ = now + setup_.raft.election.max;
         }
         const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
@@ -88,8 +92,11 @@ class LastingFault final : public ServiceCheck {
             faults_.push_back(fmt::format("the links of {} flapped", list_of(others_)));
             next_flap_ = began_;
         } else if (setup_.liveness == LivenessScope::stalled_disk) {
+            // A sync then takes far longer than a round may, so the disk is as good as stuck.
             inject(sim::OnMachines{others_, DiskSlow{limit_.usual() * 100}});
         } else if (setup_.liveness == LivenessScope::one_way) {
+            // In two of three runs, the others can send but hear nothing. Otherwise, they only
+            // hear.
             inject(chance(key_.with("deaf"), Ratio::percent(67))
                        ? sim::OnLinks{healthy_, others_, Cut{}}
                        : sim::OnLinks{others_, healthy_, Cut{}});

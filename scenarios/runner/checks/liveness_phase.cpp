@@ -73,18 +73,20 @@ NodeSet stranded_voters(const kv::Cluster& cluster) {
 // doesn't consider itself a voter.
 bool has_no_voter_that_can_win(const kv::Cluster& cluster) {
     const auto end_at = [&](NodeId id) { return end_of_log(cluster.view(id)); };
-    bool has_other_server = false;
+    bool non_voter_has_best_log = false;
     for (const NodeId id : cluster.up()) {
         const raft::Configuration& used = cluster.membership().used_by(id);
+        // A server grants its vote only to a candidate whose log is at least as up to date
+        // (§3.6.1).
         NodeSet supporters;
         for (const NodeId other : cluster.up())
             if (end_at(other) <= end_at(id)) supporters.insert(other);
         if (!used.voters().contains(id))
-            has_other_server |= supporters == cluster.up();
+            non_voter_has_best_log |= supporters == cluster.up();
         else if (used.is_met_by(supporters))
             return false;
     }
-    return has_other_server;
+    return non_voter_has_best_log;
 }
 
 // Returns the servers that the leader sends heartbeats to, and itself. nullopt: they are unknown.
@@ -225,9 +227,10 @@ void LivenessPhase::prepare(const Setup& setup) {
         allow("lost_disk", "the recovery of " + list_of(lost.all()),
               "a server that has lost its disk may stay down");
     required_ = core - lost.all();
+    // A server whose disk is damaged, but not wiped, is restarted, too. It just isn't required.
     const NodeSet down = core - cluster_.up() - lost.wiped;
     if (!down.is_empty()) world.inject(sim::OnMachines{down, Restart{}});
-    world.set_cause(0);
+    world.set_cause(0);  // later events are no longer effects of the step "closing"
 }
 
 // Lets a client write again if the leader is idle. A leader without no-op entries can't commit old
@@ -255,13 +258,17 @@ void LivenessPhase::stop_removed_servers() {
     const bool has_pre_vote = has_pre_vote_ && cluster_.has_seen_pre_vote();
     const NodeSet down = required_ - cluster_.up();
     if (has_pre_vote && down.is_empty()) return;
+    // `needed` servers may still be members of some configuration in use. `wanted` ones are those
+    // that the leader sends heartbeats to, or that a request is adding.
     const NodeSet needed = needed_servers(cluster_);
     const std::optional<NodeSet> leaders_servers = servers_of_the_leader(cluster_);
     const NodeSet wanted = leaders_servers.value_or(NodeSet{}) | administrator_.newcomers();
+    // A removed server may have left by itself. It then counts as stopped, and may return below.
     stopped_ = stopped_ | (down - needed - wanted);
     for (const NodeId id : cluster_.servers() - wanted) {
         if (has_pre_vote || cluster_.view(id).role != raft::Role::candidate) continue;
         const NodeSet rest = cluster_.up() - NodeSet::of(id);
+        // Stop a possible member only if the leader's servers are known, and the rest is a quorum.
         const bool is_dispensable = leaders_servers && cluster_.membership().is_met_by(rest);
         if (needed.contains(id) && !is_dispensable) continue;
         stopped_.insert(id);
@@ -288,6 +295,8 @@ bool LivenessPhase::is_over() const {
 
 // Returns what the cluster has not achieved: the suffix of the finding's ID, and a clause.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
+    // The first match is reported, so causes come before their effects: missing members, no leader,
+    // no service, an open request, and no convergence.
     if (const NodeSet gone = missing_members() & cluster_.departed(); !gone.is_empty())
         return {"refused_files", list_of(gone) + " called leave(), although still a member"};
     if (const NodeSet down = missing_members(); !down.is_empty())
@@ -338,6 +347,7 @@ Finding LivenessPhase::failure() const {
     const bool has_many_terms =
         cluster_.elections() >= elections_before_ + many_elections ||
         (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + many_elections);
+    // A member that refuses to start is no stall, so none of these facts may excuse it.
     if (missing_members().is_empty())
         finding.facts = facts_of_stall(cluster_) |
                         raft::Facts{{raft::FindingFact::members_unknown, needs_members},

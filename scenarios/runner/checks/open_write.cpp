@@ -25,6 +25,7 @@ class OpenWrite final : public ServiceCheck {
         if (!leader) return true;
         const kv::ServerView& view = cluster_.view(*leader);
         const raft::EntryId write = cluster_.last_proposal();
+        // Only a write of the leader's own term that is in its log has to commit by itself.
         if (write.term != view.term || view.term_at(write.index) != write.term) return true;
         if (std::max(view.committed, view.applied) >= write.index) return true;
         if (cluster_.world().now() < deadline_) return false;

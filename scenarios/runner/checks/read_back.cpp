@@ -37,13 +37,16 @@ class ReadBack final : public ServiceCheck {
         task.timeout = timeout_;
         task.done = [this](const kv::OperationResult& result) {
             is_open_ = false;
+            // After an answer, the same member gets the next key. After its last key or a failed
+            // read, the next member starts with the first key.
             if (result.ending == kv::OperationResult::Ending::answered && ++next_ != keys_.end())
                 return;
             waiting_.erase(waiting_.lowest());
             next_ = keys_.begin();
         };
         is_open_ = true;
-        cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
+        const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
+        cluster_.submit(first_client_ordinal, std::move(task));
         return false;
     }
 

@@ -41,9 +41,10 @@ void RecoveryClients::start() {
 void RecoveryClients::read_first(Worker& worker, std::uint64_t attempt) {
     has_read_first_ = false;
     kv::Task task;
-    task.op = {Key(seed_).with("first read").with(attempt).bits() | 1};
+    task.op = {Key(seed_).with("first read").with(attempt).bits() | 1};  // an ID is never 0
     task.request = kv::Request::get("closing");
     task.timeout = read_timeout_;
+    // patience_of() takes a worker, so this passes a temporary one with the number of attempts.
     task.patience = patience_of({.attempt = attempt + 1});
     task.has_long_pauses = true;
     task.done = [this, &worker, attempt](const kv::OperationResult& result) {
@@ -86,6 +87,7 @@ void RecoveryClients::hurry(Duration usual) {
 // The cluster gets further time only if it has served another client, or worked off more of the
 // backlog that it has now. Both are finite, so a Raft that commits and never answers still fails.
 bool RecoveryClients::relieve_cluster(Duration usual) {
+    // This is a later deadline, so the clients already take turns.
     if (relief_) {
         const std::uint64_t before = std::exchange(relief_->progress, progress());
         return relief_->progress > before;
@@ -139,7 +141,7 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     const bool is_read = request.kind == kv::OperationKind::get;
     const Key key = is_read ? Key(seed_).with("closing read") : Key(seed_).with("closing write");
     kv::Task task;
-    task.op = {key.with(worker.ordinal).with(worker.attempt).bits() | 1};
+    task.op = {key.with(worker.ordinal).with(worker.attempt).bits() | 1};  // an ID is never 0
     task.request = std::move(request);
     if (is_read) task.timeout = read_timeout_;
     task.patience = std::max(patience_of(worker), worker.restraint);
@@ -148,6 +150,8 @@ void RecoveryClients::submit(Worker& worker, kv::Request request) {
     if (hurry_) fit_to_limit(*hurry_, task);
     task.done = [this, &worker, is_read](const kv::OperationResult& result) {
         if (result.ending != kv::OperationResult::Ending::answered) {
+            // Each retry adds to the leader's backlog, so this client waits twice as long next
+            // time.
             if (is_overloaded())
                 worker.restraint = std::max(patience_of(worker), worker.restraint) * 2;
             return write(worker);

@@ -17,9 +17,11 @@ bool ServiceProbe::take_success() {
     return std::exchange(has_read_, false);
 }
 
+// Sends the request to `server` through the first client. An answered write is followed by a read,
+// and only an answered read counts as a success. The next try waits for one heartbeat interval.
 void ServiceProbe::submit(NodeId server, kv::Request request) {
     kv::Task task;
-    task.op = {key_.with(++operations_).bits() | 1};
+    task.op = {key_.with(++operations_).bits() | 1};  // an ID is never 0
     task.via = server;
     task.timeout = timeout_;
     task.done = [this, server, kind = request.kind](const kv::OperationResult& result) {
@@ -32,7 +34,8 @@ void ServiceProbe::submit(NodeId server, kv::Request request) {
         next_try_ = cluster_.world().now() + cluster_.settings().raft.heartbeat;
     };
     task.request = std::move(request);
-    cluster_.submit(cluster_.clients().lowest().value - client(0).value, std::move(task));
+    const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
+    cluster_.submit(first_client_ordinal, std::move(task));
 }
 
 }  // namespace whitewater::scenarios

@@ -163,11 +163,14 @@ struct Evaluator {
 
     // Returns true if every load has ended, and its last operations have their answers.
     bool operator()(const LoadDone&) const {
+        // Without a load, this condition is true, so `always` would pass without checking anything.
         if (evaluation.question == Question::missing_for_always && conditions.loads.empty())
             evaluation.answer = "no load had started";
         const bool is_done = std::all_of(conditions.loads.begin(), conditions.loads.end(),
                                          [](const auto& load) { return load->is_done(); });
         evaluation.saw([&]() -> std::string {
+            // A load is over when it starts no more operations, and done when those have ended,
+            // too.
             const auto running = std::count_if(conditions.loads.begin(), conditions.loads.end(),
                                                [](const auto& load) { return !load->is_over(); });
             if (running > 0)
@@ -194,6 +197,8 @@ struct Evaluator {
                                     evaluation.question == Question::missing_for_never;
         if (asks_for_input && test.since > cluster.world().now())
             evaluation.answer = "it only counts from " + to_text(test.since);
+        // `ends` holds the senders and then the receivers. It is empty if a selector matches no
+        // node.
         const std::vector<NodeSet> ends =
             test.links ? evaluation.choose({&test.links->from, &test.links->to})
                        : std::vector(2, cluster.servers() | cluster.clients());

@@ -64,9 +64,12 @@ struct Evaluation {
             answer = "there was " + none->sentence;
             return;
         }
+        // choose() returns one set for each selector, and it was given one.
         const NodeSet nodes = std::get<0>(chosen).front();
         const NodeSet down = nodes - conditions.cluster.up();
         if (down.is_empty() || running == Running::none) return;
+        // One node that is down can keep a condition about all nodes false. After `any`, or if not
+        // all have to run, the check is only vacuous when every node is down.
         if ((running == Running::all && !is_any(who)) || down == nodes)
             answer =
                 fmt::format("{} {} down at {}", names_of(down), down.size() == 1 ? "was" : "were",

@@ -50,14 +50,18 @@ void MessageCounts::remember(const std::string& name) {
 MessageCounts::Counts MessageCounts::counts() const {
     Counts counts;
     const NodeSet everyone = cluster_.servers() | cluster_.clients();
+    // Number the nodes densely to keep the table small. Place 0 is for all other IDs.
     for (const NodeId id : everyone)
         counts.places[id.value] = static_cast<std::uint8_t>(counts.place_count++);
+    // `kind_count` is one past the last kind, so this slot is one past the end of the table.
     counts.values.resize(counts.slot(kind_count, nobody, nobody, last_answer_));
     for (std::uint8_t kind = 0; kind < kind_count; ++kind)
         for (const NodeId from : everyone)
             for (const NodeId to : everyone)
                 for (const ReplyAnswer answer :
                      {ReplyAnswer::any, ReplyAnswer::accepted, ReplyAnswer::rejected})
+                    // The table has no room for answers beyond the highest that a condition
+                    // selects.
                     if (answer <= last_answer_)
                         counts.values[counts.slot(kind, from, to, answer)] =
                             cluster_.world().messages_sent(kind, from, to, answer);

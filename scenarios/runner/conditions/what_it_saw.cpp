@@ -49,6 +49,7 @@ std::string convergence(const kv::Cluster& cluster) {
     if (!cluster.lasting_leader())
         return cluster.membership().is_changing() ? "a membership change is not complete"
                                                   : "the leader is no voter";
+    // There is exactly one leader, or the first line would have returned.
     const kv::ServerView& leader = cluster.view(*cluster.leader(cluster.servers()));
     using View = kv::ServerView;
     const auto differs = [&](auto field) {
@@ -65,6 +66,7 @@ std::string convergence(const kv::Cluster& cluster) {
     const std::string of_whole_log = fmt::format(" of {}", leader.last.value);
 
     if (differs(&View::term)) return compared("term {}", &View::term);
+    // Without a log in view, only the applied entries can be compared with the commit index.
     if (cluster.settings().traits.hides_log)
         return compared("applied {} entries", &View::applied) +
                fmt::format(" of {}", leader.committed.value);

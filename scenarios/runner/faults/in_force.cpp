@@ -59,6 +59,7 @@ void FaultsInForce::note(const Chaos&, const Step& step) {
 // come in the order of their lines, and then the faults that a chaos has drawn.
 std::string FaultsInForce::clause() const {
     std::map<int, ListedFault> listed;  // by line
+    // A chaos step is listed while it runs, even if none of its faults is in force just now.
     for (const auto& [event, noted] : steps_) {
         const auto* chaos = std::get_if<Chaos>(&noted.step->action);
         if (chaos != nullptr && cluster_.world().now() < noted.began + chaos->lasting)
@@ -74,6 +75,7 @@ std::string FaultsInForce::clause() const {
                 fmt::format("'{}' (chaos, since {})", active.text, to_text(active.since)));
             continue;
         }
+        // One step may have several faults in force. They share the entry of its line.
         const auto of_line = listed.emplace(step->at.line, ListedFault{step, active.since}).first;
         add(of_line->second, active.fault, cluster_.up());
     }
@@ -83,6 +85,7 @@ std::string FaultsInForce::clause() const {
     faults.insert(faults.end(), drawn.begin(), drawn.end());
     if (faults.empty()) return {};
     if (faults.size() > max_listed) {
+        // The count takes the last place in the list, so it also covers the fault that was there.
         const std::size_t more = faults.size() - max_listed + 1;
         faults.resize(max_listed - 1);
         faults.push_back(fmt::format("{} more faults", more));

@@ -43,8 +43,10 @@ void remove_when_process_ends(std::string prefix) {
     posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
     std::string shell = "/bin/sh";
     std::string flag = "-c";
+    // `prefix` becomes $0, and "??????" matches the six characters that mkdtemp() appends.
     std::string script =
         R"(trap '' HUP INT TERM; read -r _; rm -rf "$0"?????? || { sleep 1; rm -rf "$0"??????; })";
+    // Both arrays end with a null pointer. posix_spawn() takes char*, so the words are strings.
     const std::array<char*, 5> words{shell.data(), flag.data(), script.data(), prefix.data()};
     const std::array<char*, 1> environment{};
     const int error =
@@ -52,6 +54,7 @@ void remove_when_process_ends(std::string prefix) {
     posix_spawnattr_destroy(&attributes);
     posix_spawn_file_actions_destroy(&files);
     close(ends[0]);
+    // The writing end stays open on purpose. Closing it would start the removal.
     if (error == 0) return;
     close(ends[1]);
     throw_scratch_error(shell, error);

@@ -25,6 +25,7 @@ bool starts_with_audit_finding(const RunResult& result) {
 // shows the harm. Only the run whose result is returned may be recorded or watched, so the trial
 // runs use `unseen`.
 RunResult run(const Scenario& scenario, const RunOptions& options) {
+    // Only our own Raft has an audit, and `options.raft` names another one.
     if (!scenario.setup.raft.audit || !options.raft.empty() || options.until)
         return run_to_first_stop(scenario, options);
     RunOptions unseen = options;
@@ -38,9 +39,12 @@ RunResult run(const Scenario& scenario, const RunOptions& options) {
         without_audit.setup.raft.audit = false;
         RunResult unaudited = run_to_first_stop(without_audit, unseen);
         if (starts_with_real_check(unaudited)) {
+            // Runs are deterministic, so this repeats the same run for the trace or the watcher.
             if (is_seen) unaudited = run_to_first_stop(without_audit, options);
             unaudited.findings.push_back(audited.findings.front());
             if (options.trace == nullptr) return unaudited;
+            // The trace gets the scenario as it was written, with the audit, so a replay does the
+            // same.
             options.trace->scenario = print(scenario);
             set_findings(*options.trace, unaudited.findings);
             return unaudited;

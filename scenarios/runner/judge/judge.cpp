@@ -58,6 +58,7 @@ std::string known_cause_of(const Finding& finding, const RunResult& result,
                            const raft::Findings& violations, const KnownCauseLookup& cause_of) {
     const Verdict verdict = finding.verdict;
     if (verdict == Verdict::not_linearizable || finding.name == "unobserved_violation") {
+        // Any known violation up to the last of the conflicting answers may have caused them.
         sim::Seq last = finding.event;
         for (const sim::Seq answer : finding.events) last = std::max(last, answer);
         return cause_of_wrong_answer(last, finding.servers, violations.excused());
@@ -96,6 +97,8 @@ void list_known(RunResult& result) {
     for (const ExcusedFinding& excused : result.excused) {
         if (excused.is_consequence)
             exempt_consequence(excused.finding.id, excused.word, result.exemptions);
+        // A run that a known failure has cut short must not count as passed. It gets one finding
+        // that says so, unless it has failed anyway.
         if (!result.findings.empty() || !ends_the_run(excused.finding)) continue;
         exempt_rest_of_run(excused.word, result.exemptions);
         Finding& end = result.findings.emplace_back(
@@ -114,6 +117,7 @@ void put_in_order(std::vector<Finding>& findings) {
     std::stable_sort(findings.begin(), findings.end(), [](const Finding& a, const Finding& b) {
         return raft::precedence_of(a.name) < raft::precedence_of(b.name);
     });
+    // The sort has put the early warnings last, so all findings from here on are such warnings.
     const auto first_warning =
         std::find_if(findings.begin(), findings.end(),
                      [](const Finding& finding) { return raft::is_early_warning(finding.name); });
@@ -124,6 +128,7 @@ void put_in_order(std::vector<Finding>& findings) {
         for (auto warning = first_warning; warning != findings.end(); ++warning)
             warning->verdict = Verdict::not_linearizable;
     rank(findings);
+    // front() is safe, because the predicate never runs for an empty list.
     const auto cause = std::find_if(findings.begin(), findings.end(), [&](const Finding& finding) {
         return duplicates_store_finding(findings.front(), finding);
     });

@@ -10,6 +10,7 @@ namespace whitewater::scenarios {
 // an ID. Returns `expected` if that was violated first. Returns `inconclusive` if nothing was
 // violated, or an allowed alternative came first, and otherwise `unexpected`. An early warning
 // counts only if the line names it.
+// REQUIRES: the scenario has such a line.
 MustResult judge_must(const Scenario& scenario, const RunResult& result) {
     const MustViolate& must = *scenario.setup.must;
     // Judges a run whose first violation is another one than the expected.
@@ -24,6 +25,8 @@ MustResult judge_must(const Scenario& scenario, const RunResult& result) {
         else if (finding.name == must.property)
             return MustResult::expected;
     }
+    // The line names a verdict or an ID, which only the first finding can meet. An alternative may
+    // be the name of that finding, or its verdict.
     if (!raft::check_named(must.property)) {
         if (findings.empty()) return MustResult::inconclusive;
         const Finding& first = findings.front();

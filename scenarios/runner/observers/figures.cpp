@@ -42,6 +42,7 @@ void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Con
         figures.faults.push_back(fmt::format("{} {}", kind.word, count));
     }
     figures.checked = cluster.safety().checked(figures.answered);
+    // This comes last, because it is computed from the other figures.
     figures.fairness = evidence_weight_of(scenario, figures);
 }
 

@@ -36,8 +36,8 @@ JudgedHistory check_history(const kv::OperationTracker& operations,
     const linearizability::History& history = operations.history();
     // Try the commit order as the linearization. check() would do that too, but would copy the
     // order.
-    if (!verify_order(history, operations.commit_order()))
-        return {std::string(name_of(linearizability::Path::witness))};
+    const bool has_defect = verify_order(history, operations.commit_order()).has_value();
+    if (!has_defect) return {std::string(name_of(linearizability::Path::witness))};
     const linearizability::Verdict verdict = linearizability::check(history, budget);
     JudgedHistory judged{std::string(linearizability::name_of(verdict.path))};
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {

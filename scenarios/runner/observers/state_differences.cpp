@@ -31,6 +31,7 @@ std::string difference_at(NodeId id, const kv::Cluster& cluster) {
             difference_of(*store, "at " + name_of(id), *theirs, "at " + name_of(other));
         if (!clause.empty()) return sentence(clause);
     }
+    // No other server shows a difference. Check whether a snapshot of this store loses something.
     const auto loaded = kv::Store::restore(store->snapshot(), cluster.settings().session_expiry);
     if (!loaded || loaded->hash() == store->hash()) return {};
     return sentence(difference_of(*loaded, "in the snapshot", *store, "in the store"));
@@ -44,6 +45,7 @@ std::string difference_at(NodeId id, const kv::Cluster& cluster) {
 std::string difference_of(const kv::Store& first, const std::string& here, const kv::Store& second,
                           const std::string& there) {
     if (first.hash() == second.hash()) return {};
+    // Only the keys of the merged map are used, so that a key that one store lacks is found, too.
     auto keys = first.contents();
     keys.merge(second.contents());
     for (const auto& [key, value] : keys) {

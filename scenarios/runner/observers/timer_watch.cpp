@@ -19,6 +19,7 @@ constexpr std::size_t equal_draws = 4;
 void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft::Input* input,
                       const raft::Effects& effects) {
     using namespace raft;
+    // get_if() returns null for a null `input`, which holds_alternative() could not take.
     if (std::get_if<DeadlinePassed>(input) != nullptr) {
         instant_ticks = now == last_tick ? instant_ticks + 1 : 0;
         last_tick = now;
@@ -30,8 +31,8 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
         if (!leads && effects.deadline > due && effects.deadline != LocalTime::never()) ++postponed;
     due = effects.deadline;
     if (std::get_if<Packet>(input) != nullptr) has_heard = true;
-    syncs +=
-        static_cast<int>(effects.syncs.size()) - (std::get_if<Synced>(input) != nullptr ? 1 : 0);
+    syncs += static_cast<int>(effects.syncs.size());
+    if (std::get_if<Synced>(input) != nullptr) --syncs;
     for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
     // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
     if (std::get_if<TransferLeadership>(input) != nullptr) early_elections = 0;
@@ -40,6 +41,8 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
             leads = observation.role == raft::Role::leader;
         if (observation.kind != ObservationKind::voted || observation.peer != settings.self)
             continue;
+        // The server has voted for itself, so an election begins. A count that has become
+        // suspicious stays, so that a timely election doesn't hide it from timer_hint().
         if (early_elections < suspicious_count)
             early_elections =
                 now < last_candidacy + settings.election_min / 2 ? early_elections + 1 : 0;
@@ -63,8 +66,10 @@ std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) 
             return fmt::format("{} began {} elections in a row long before its timeout of {}{}",
                                name_of(id), server.early_elections, to_text(settings.election_min),
                                rounding);
+        // The remaining signs are about the election timer, which only a voter needs.
         if (!cluster.membership().used_by(id).voters().contains(id)) continue;
         if (server.has_heard) voters.insert(id);
+        // A tick is overdue only after twice the longest election timeout.
         if (cluster.world().local_time(id) < server.last_tick + settings.election_max * 2) continue;
         if (server.postponed >= suspicious_count)
             return name_of(id) +
@@ -74,6 +79,7 @@ std::string timer_hint(const TimerWatches& servers, const kv::Cluster& cluster) 
         if (server.due == LocalTime::never() && server.syncs == 0 && cluster.leader_count() == 0)
             return name_of(id) + " got no tick, because it has no timer and no next_tick_us.";
     }
+    // Equal timeouts can only explain a cluster without a leader, in which voters split the vote.
     if (voters.size() < 2 || cluster.leader_count() > 0) return {};
     // n1 and n2 both draw 212 ms, but each starts its timer after a sync of 1 to 4 ms. With `raft
     // election 150ms..150ms`, equal timeouts are what the scenario asks for, so none count as

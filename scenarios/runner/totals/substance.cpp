@@ -35,6 +35,8 @@ std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
         return {make_finding(Verdict::vacuous, "campaign.nothing_answered",
                              fmt::format("none of {} operations got an answer", tally.operations))};
     std::vector<Finding> findings;
+    // `fairness` sums up the chances that the runs gave the feature. With too few, coverage_line()
+    // only mentions it.
     for (const WatchedFeature& feature : watched_features)
         if (const auto* demand = unmet_demand(tally, feature);
             demand != nullptr && demand->fairness >= min_evidence_weight)

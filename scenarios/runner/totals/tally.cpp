@@ -76,6 +76,7 @@ std::string consequence_lines(const std::map<std::string, Group<Exemption>>& gro
                               const std::function<std::string(RunId)>& name_of) {
     std::string text;
     std::vector<std::string> findings;
+    // The lowest run in which the known finding led to another; nullopt if it only ended runs.
     std::optional<RunId> first;
     for (const auto& [id, group] : groups) {
         if (id == rest_of_run) {
@@ -104,8 +105,11 @@ bool is_alike(const Group<Exemption>& a, const Group<Exemption>& b) {
 // IDs. Returns true if the run failed, and has the lowest seed so far among those with its ID.
 bool Tally::add(const RunResult& result, std::size_t scenario) {
     const RunId run{result.seed, scenario};
+    // merge_warnings() keeps what all runs share, so the first run provides the start.
     if (runs++ == 0) warnings = result.warnings;
     merge_warnings(result.warnings, warnings);
+    // A group counts runs, so an exemption that a run has twice joins it once. `under` names the
+    // known finding of which an exemption is a consequence.
     std::set<std::string> counted;
     for (const Exemption& exemption : result.exemptions) {
         if (!counted.insert(exemption.id + exemption.under).second) continue;
@@ -119,10 +123,13 @@ bool Tally::add(const RunResult& result, std::size_t scenario) {
         return false;
     }
     if (result.verdict == Verdict::passed) {
+        // A run that passes only because it is exempt has tested nothing, so it isn't counted.
         if (!counted.contains(vacuous_run) && !counted.contains(not_applicable)) ++passed;
         return false;
     }
     const Finding& finding = result.findings.front();
+    // `worst` groups the failures of the highest rank so far. A worse one starts a new group, and
+    // one of the same rank joins it.
     if (failed++ == 0 || outranks(finding, worst.example)) worst = {};
     if (worst.runs == 0 || !outranks(worst.example, finding)) join(worst, finding, run);
     return join(failures[finding.id], finding, run);
