@@ -19,12 +19,14 @@ void on_campaign_begun(Model& model, TrackedServer& server) {
     constexpr Duration wide_range = milliseconds(100);
     Candidacy& candidacy = server.candidacy;
     model.count_done("late_elections", server);
+    // A TimeoutNow rightly starts an election although the leader is alive.
     if (!may_follow_timeout_now(server)) {
         const bool has_live_leader = server.answered_leader < model.now() &&
                                      model.is_within_timeout(server, server.answered_leader);
         model.count_case("needless_votes", server, {.is_neglected = has_live_leader});
     }
     // A server that is no voter may be the only one whose log can win (§4.2.2).
+    // Such a server must stop campaigning only once its latest configuration is committed.
     const bool knows_it_is_no_voter =
         !server.is_voter() &&
         server.committed >= std::max(server.members_index, server.last_change);
@@ -33,6 +35,8 @@ void on_campaign_begun(Model& model, TrackedServer& server) {
 
     const Duration pause = model.now() - candidacy.began;
     const Time previous_pause_began = candidacy.began - candidacy.pause;
+    // Comparing two pauses takes three attempts in a row. A disturbance of the server could have
+    // changed a pause, so it must have run undisturbed for longer than the last one.
     if (candidacy.attempts >= 2 &&
         model.raft.election.max - model.raft.election.min >= wide_range &&
         model.time_since(server, previous_pause_began) > pause)
@@ -61,6 +65,7 @@ void on_own_vote(Model& model, const TrackedEvent& event) {
             server.members.is_met_by(candidacy.possible_supporters | NodeSet::of(server.id));
         model.count_case("ignored_pre_vote", server, {.is_neglected = !may_have_won_pre_vote});
     }
+    // After a pre-vote, this attempt was already judged when the pre-vote began.
     if (!candidacy.is_pre_vote) on_campaign_begun(model, server);
     candidacy.is_pre_vote = false;
     candidacy.possible_supporters = candidacy.supporters = NodeSet::of(server.id);
@@ -75,8 +80,10 @@ void on_vote_granted(Model& model, const TrackedEvent& event) {
     const TrackedMessage& message = *event.message;
     const bool is_pre_vote = message.kind == MessageKind::pre_vote_reply;
     if (server.role != (is_pre_vote ? Role::pre_candidate : Role::candidate)) return;
+    // A granted pre-vote carries the next term, which the candidate hasn't entered yet.
     if (message.term != server.term + (is_pre_vote ? 1 : 0) || message.sent <= candidacy.began)
         return;
+    // Repeated pre-votes have the same term, so only the request tells which attempt is meant.
     if (is_pre_vote && (message.request == nullptr || message.request->sent < candidacy.began))
         return;
     // Don't expect a reaction if the candidate's request may have timed out, as after a jump of its
@@ -97,6 +104,7 @@ void on_message_to_candidate(Model& model, const TrackedEvent& event) {
     Candidacy& candidacy = server.candidacy;
     const TrackedMessage& message = *event.message;
     const bool is_unknown = message.kind == MessageKind::other;
+    // A term of 0 means that the message shows none, so the server's own term stands in.
     if (message.kind == MessageKind::timeout_now || (is_unknown && model.has(Feature::transfers)))
         candidacy.timeout_now_term = std::max(
             {candidacy.timeout_now_term, message.term, message.term == 0 ? server.term : 0});
@@ -109,6 +117,8 @@ void on_message_to_candidate(Model& model, const TrackedEvent& event) {
     // If n1 resigns, and tells both n2 and n3, they would split the vote by starting at once.
     const bool is_only_successor =
         model[event.record.peer].leading.got_timeout_now == NodeSet::of(server.id);
+    // A replacement may abstain, because it has forgotten its votes. A server that doesn't use its
+    // last configuration entry yet needn't start either.
     if (message.kind == MessageKind::timeout_now && message.term == server.term &&
         server.is_voter() && is_only_successor && !server.is_replacement &&
         server.role == Role::follower && server.members_index >= server.last_change)

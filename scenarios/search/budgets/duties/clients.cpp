@@ -54,6 +54,7 @@ void on_read(Model& model, const TrackedEvent& event) {
     if (must_start_round)
         model.expect_in_role("late_reads", server, model.immediate_limit,
                              [&server, seq = model.seq()] { return server.sent > seq; });
+    // A read that may wait gets its round with the next heartbeat at the latest.
     const Time round = must_start_round ? model.now() : model.now() + model.heartbeat_limit;
     leading.reads.push_back(
         {.client = client, .op = event.record.op, .arrived = model.now(), .round = round});
@@ -86,6 +87,8 @@ void on_read_at_follower(Model& model, TrackedServer& server) {
     if (!model.is_faultless() || !leader.leads() || !leader.is_settled() ||
         !leader.others().contains(server.id))
         return;
+    // The duty also ends if a fault comes, the leader changes its state, or the follower is behind
+    // in committing and so may have to wait.
     model.expect_in_role(
         "unused_follower_reads", server, model.heartbeat_limit + model.longest_round * 4,
         [&model, &server, &leader, seq = model.seq()] {
@@ -100,12 +103,14 @@ void on_read_at_follower(Model& model, TrackedServer& server) {
 void on_request(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     server.last_received = nullptr;
+    // answers_at_once() compares the cause of an answer with this event. 0 matches no request.
     server.received_seq = event.can_handle_now ? model.seq() : 0;
     server.received_from = event.record.peer;
     const bool is_read = model.read_of(server.received_from) == event.record.op;
     if (server.leads()) {
         model.count_done("refused_requests", server);
         if (is_read) on_read(model, event);
+        // Only our own Raft is known to obey this limit. A commit makes room, and so ends the duty.
         if (model.has(Feature::own_raft) &&
             server.last() >= server.committed + model.raft.uncommitted)
             model.expect_in_role("ignored_overload", server, same_instant,
@@ -151,6 +156,8 @@ void close_read(Model& model, const TrackedEvent& event) {
         answers_at_once(event) && event.message->answer == TrackedMessage::Answer::yes;
     if (is_served_at_once && model.raft.reads == ReadMethod::lease &&
         server.members.voters().size() > 1) {
+        // If a quorum was heard just now, it may have confirmed this read, so no lease is proven. A
+        // single voter needs neither.
         const Time heard_quorum = server.reached_by_quorum(&Peer::last_any_message, model.now());
         if (heard_quorum < model.now() - model.immediate_limit)
             model.count_case("wrong_status", server,
@@ -172,6 +179,7 @@ void on_answer_to_client(Model& model, const TrackedEvent& event) {
     if (message.answer != TrackedMessage::Answer::no || !answers_at_once(event)) return;
     if (server.highest_term_heard > server.term) return;  // it may already know a newer leader
     if (!server.leads()) {
+        // After a TimeoutNow in this term, the leader is about to change, so any redirect is fine.
         const bool knows_leader = server.heard_from != nobody &&
                                   model.is_within_timeout(server, server.heard_leader) &&
                                   server.candidacy.timeout_now_term < server.term;
@@ -213,8 +221,10 @@ void watch_clients(Model& model, const TrackedEvent& event) {
     // A message of an unknown kind may be a read that a follower has forwarded.
     if (event.gets_unknown_message()) server.leading.last_open_read = Time::never();
     if (!server.leads() || server.leading.reads.empty()) return;
+    // A reply has just arrived, and may complete the quorum that confirms a read.
     if (event.is(Trigger::gets) && server.peer(event.record.peer).last_reply == model.now())
         on_confirmation(model, server);
+    // `server` still has its role from before this event, and the label holds the new role.
     if (!event.is(Trigger::changes_role) || Role{event.record.label} == Role::leader) return;
     for (const LeaderState::Read& read : server.leading.reads)
         model.expect("abandoned_reads", server, model.heartbeat_limit,
