@@ -56,10 +56,13 @@ void DiskContents::replace_entries(const ww_save& save) {
     if (index > next(last()) && save.entry_count > 0) compact(previous(index));
     for (; !entries_.empty() && last() >= index; entries_.pop_back())
         data_.resize(entries_.back().begin);
+    // The log began at 10, and the save truncates it from 7 on. The empty log now begins at 7, or
+    // right after the snapshot if that covers entry 7.
     if (save.entry_count == 0 && index < first_)
         first_ = std::max(index, std::min(first_, next(snapshot_.last().index)));
     for (const ww_entry& entry : std::span(save.entries, save.entry_count)) {
         const ByteView data = view_of(entry.data);
+        // If this lowers `first_`, the truncation above has emptied the log, so no entry moves.
         if (index > snapshot_.last().index) first_ = std::min(first_, index);
         if (index >= first_) {
             entries_.push_back({entry.term, entry.kind, entry.tag, data_.size(), data.size()});
@@ -85,6 +88,7 @@ ListedSave DiskContents::as_one_save() const {
     ListedSave save;
     save.fields.term = hard_state_.term.value;
     save.fields.voted_for = hard_state_.vote.value;
+    // A guest's log may contradict its snapshot, and must survive this save even then.
     save.fields.keeps_log = 1;
     save.fields.compact_index = previous(first_).value;
     save.fields.first_index = first_.value;

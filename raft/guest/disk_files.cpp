@@ -30,6 +30,8 @@ std::optional<Corruption> DiskFiles::recover(const DiskImage& image, DiskContent
     for (Index i = next(records.base().index); is_intact && i <= records_; i = next(i))
         is_intact = replay(records.at(i).command, contents);
     if (!is_intact) return Corruption{FileId::log, 0, "a record holds no save"};
+    // A save with only a term and a vote may be in the file `meta`, and in no record. But once
+    // replay() has seen either go back, `meta` is outdated, and only the records count.
     if (!has_gone_back_) {
         ww_save latest{};
         latest.term = recovered.hard_state.term.value;
@@ -63,6 +65,7 @@ DiskFiles::Write DiskFiles::prepare(const ww_save& save, const DiskContents& con
     Write write{prepared_, hard_state_, false, {}, {}};
     if (save.snapshot.index != 0) {
         encode_record(contents.as_one_save().view(), scratch_);
+        // The checkpoint counts as record 1, and write() numbers the later records from there.
         write.checkpoint = Snapshot({{}, {1}}, 0, scratch_);
         return write;
     }

@@ -43,6 +43,7 @@ bool admit(WorkSize demand, Context& context) {
     if (is_endless && context.failure) throw ConsensusFailure(*context.failure);
     sum.add(demand.actions, demand.bytes);
     if (sum.actions <= most_actions && sum.bytes <= most_bytes) return true;
+    // Only the first failure is kept, so skip the formatting of another.
     if (context.failure) return false;
     const bool is_count = sum.actions > most_actions;
     context.fail(

@@ -37,6 +37,7 @@ void Playback::play() {
         // An Action lists its alternatives in the order of the phases. A status fits into any.
         const std::size_t needed_phase =
             std::holds_alternative<RecordedCall::Reporting>(action) ? phase : action.index();
+        // An Effects has room for only one snapshot to restore.
         const bool is_second_restore =
             context_.effects->restore && std::holds_alternative<RecordedCall::Restoring>(action);
         if (needed_phase < phase || is_second_restore || begins_to_wait(action)) return;

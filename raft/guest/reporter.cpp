@@ -51,12 +51,15 @@ bool leads_in(const ww_status& status, Term term) {
 // then on.
 void Reporter::saves(std::size_t position, const RecordedCall::Saving& saving) {
     const ww_status& status = call_.status_from(position);
+    // show_log_up_to() may have reported this save early, because an earlier action needed it.
     if (shown_ <= saving.changes.end) show_changes(status, saving.changes);
     for (std::size_t i = saving.changes.begin; i < saving.changes.end; ++i) {
         const Observation& change = call_.changes[i];
         if (change.kind == ObservationKind::voted) own_vote_ = saving.write.token;
     }
     if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
+    // The last observation says that a write has begun. For a guest's own store, the checkers hear
+    // that only with the promise.
     if (saving.stage != RecordedCall::Saving::Stage::intent)
         observer_.wrote(call_.changes[saving.changes.end]);
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
@@ -79,22 +82,24 @@ void Reporter::sends(std::size_t position, const Outgoing& message) {
         show_leader(status);
     if (message.kind == MessageKind::request_vote) show_applied_members(status);
     has_sent_ = true;
-    const Index shown = message.content ? message.content->commit : Index{};
+    const Index sent_commit = message.content ? message.content->commit : Index{};
     // A message that waits for a save reveals nothing yet. And we can't name an entry beyond the
     // saved log. In both cases, the checkers judge the follower that later believes the index.
-    if (message.after > durable_ || shown > disk_.log().last().index) return;
+    if (message.after > durable_ || sent_commit > disk_.log().last().index) return;
     const bool leads = observer_.role() == Role::leader;
-    if (leads && message.term == observer_.term() && shown.value > status.commit_index &&
+    if (leads && message.term == observer_.term() && sent_commit.value > status.commit_index &&
         status.commit_index > 0) {
         // Report the commit index that the message tells the followers.
         ww_status announced = status;
-        announced.commit_index = shown.value;
-        return show_commit(announced, shown);
+        announced.commit_index = sent_commit.value;
+        return show_commit(announced, sent_commit);
     }
+    // `claimed_` is from the status before this message, and `status` is the one after it. Without
+    // a commit index in the message, only the earlier status tells what the leader knew by then.
     if (leads && may_hide_commit(call_, position))
         show_commit(status, std::min(claimed_, disk_.log().last().index));
-    else if (leads || shown > observer_.commit())
-        show_commit(status, shown);
+    else if (leads || sent_commit > observer_.commit())
+        show_commit(status, sent_commit);
 }
 
 // Tells the checkers that `index` is committed, because the action at `position` relies on that.
@@ -129,10 +134,13 @@ void Reporter::reports(const ww_status& status) {
         adapter_.supports(WW_APPLIES_MEMBERS) && claimed_ > observer_.commit();
     show_commit(status,
                 may_have_applied ? source_of_members(status).value_or(EntryId{}).index : Index{});
+    // n1 led term 2, and is now in term 3. It must step down before it enters that term.
     if (observer_.role() == Role::leader && Term{status.term} != observer_.term())
         observer_.step_down();
     if (status.role == WW_CANDIDATE) show_applied_members(status);
     observer_.role(status);
+    // knowledge() reports the commit index, too. Don't let it go beyond what show_commit() has
+    // accepted, but keep an index that has fallen visible.
     ww_status counted = status;
     counted.commit_index = std::min(claimed_, observer_.commit()).value;
     observer_.knowledge(counted, disk_.log(), bootstrapped_);
@@ -157,6 +165,8 @@ void Reporter::persisted(Token token, Index last) {
 void Reporter::show_changes(const ww_status& status, RecordedCall::Part changes) {
     const auto first = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.begin);
     const auto last = call_.changes.begin() + static_cast<std::ptrdiff_t>(changes.end);
+    // `last` is no end iterator. It points to the observation that the write has begun, which has
+    // the saved term, and the saved vote as its `peer`.
     const Term term = last->term;
     if (observer_.role() == Role::leader && std::any_of(first, last, appends_change))
         show_applied_members(status);
@@ -173,11 +183,13 @@ void Reporter::show_changes(const ww_status& status, RecordedCall::Part changes)
         status.role == WW_LEADER || status.leader != 0 || last->peer == observer_.self();
     for (Observation change :
          std::span(call_.changes).subspan(changes.begin, changes.end - changes.begin)) {
-        const bool is_first = !has_sent_ && change.kind == ObservationKind::appended &&
-                              EntryKind{change.detail} != EntryKind::command &&
-                              (change.entry.term < term || !may_have_leader) &&
-                              change.entry.index == next(written_alone_);
-        if (is_first) {
+        const bool may_be_bootstrap_entry = !has_sent_ &&
+                                            change.kind == ObservationKind::appended &&
+                                            EntryKind{change.detail} != EntryKind::command &&
+                                            (change.entry.term < term || !may_have_leader) &&
+                                            change.entry.index == next(written_alone_);
+        if (may_be_bootstrap_entry) {
+            // This tells the checkers that the server may have written the entry by itself.
             change.peer = observer_.self();
             written_alone_ = change.entry.index;
         }
@@ -219,15 +231,17 @@ Index Reporter::first_entries() const {
 // up to `relied_on`, the index that the server has acted on.
 void Reporter::show_commit(const ww_status& status, Index relied_on) {
     Index commit = std::min(Index{status.commit_index}, relied_on);
-    const Index saved = std::min(Index{status.commit_index}, disk_.log().last().index);
-    if (saved > std::max(commit, observer_.commit()) && is_committed(saved)) commit = saved;
+    const Index claimed_in_log = std::min(Index{status.commit_index}, disk_.log().last().index);
+    if (claimed_in_log > std::max(commit, observer_.commit()) && is_committed(claimed_in_log))
+        commit = claimed_in_log;
     // n1 leads term 3, and applies entry 15 of term 2, while its commit index is 17. If that is too
     // early, its mistake is to count entry 16, the first of its own term (§3.6.2).
-    if (observer_.role() == Role::leader && observer_.commit() < commit && commit < saved &&
-        !is_committed(commit)) {
-        const Index own = disk_.log().first_with_term_at_least(observer_.term());
-        if (own <= saved) commit = std::max(commit, own);
+    if (observer_.role() == Role::leader && observer_.commit() < commit &&
+        commit < claimed_in_log && !is_committed(commit)) {
+        const Index first_of_term = disk_.log().first_with_term_at_least(observer_.term());
+        if (first_of_term <= claimed_in_log) commit = std::max(commit, first_of_term);
     }
+    // The checkers judge a commit by the entries and the members, so they must hear of those first.
     if (commit <= observer_.commit()) return;
     show_log_up_to(status, commit);
     if (!adapter_.supports(WW_APPLIES_MEMBERS) || status.members == nullptr) {
@@ -256,11 +270,11 @@ void Reporter::show_members(const ww_status& status) {
     // If a later save of this call brings the entry of the new members, or removes that of the old
     // ones, the report waits for that save.
     if (!source || std::max(source->index, observer_.configured().index) >= first_hidden()) return;
-    const bool is_first = source->index <= first_entries();
+    const bool are_initial_members = source->index <= first_entries();
     // A new server writes an entry for each of n1, n2, and n3, and has the member n1 once it has
     // applied one. The checkers can't tell yet that these entries only bootstrap the cluster.
-    if (!is_first && !has_sent_ && source->index <= written_alone_) return;
-    if (adapter_.supports(WW_APPLIES_MEMBERS) && !is_first)
+    if (!are_initial_members && !has_sent_ && source->index <= written_alone_) return;
+    if (adapter_.supports(WW_APPLIES_MEMBERS) && !are_initial_members)
         observer_.missing(Evidence::configurations);
     if (may_have_passed_one_before(*source, status)) observer_.missing(Evidence::changes);
     // Report the commit first: in one batch, n5 may commit entry 17, and then append the next
@@ -269,7 +283,7 @@ void Reporter::show_members(const ww_status& status) {
                                                  observer_.commit() < commit &&
                                                  commit < source->index && is_committed(commit))
         observer_.commit(commit, disk_.log(), bootstrapped_);
-    observer_.configuration(status, is_first ? EntryId{} : *source);
+    observer_.configuration(status, are_initial_members ? EntryId{} : *source);
 }
 
 // n1 applies a joint configuration, and in the same call proposes to leave it. Its status shows the
@@ -293,6 +307,7 @@ void Reporter::show_leader(const ww_status& status) {
 std::optional<EntryId> Reporter::source_of_members(const ww_status& status) const {
     const Log& log = disk_.log();
     const EntryId known = observer_.configured();
+    // If the known entry was removed, the members need a new source even if they haven't changed.
     const bool is_gone = known.index > log.base().index && !log.matches(known);
     // After a restart, the last entry may have brought the initial members back.
     const bool is_unseen = !has_reported_ && !adapter_.supports(WW_APPLIES_MEMBERS);
@@ -321,12 +336,14 @@ std::optional<EntryId> Reporter::source_of_members(const ww_status& status) cons
     // If this call saved no configuration, the server has switched because a write has ended.
     const EntryId latest = disk_.configured_at(log.last().index);
     const EntryId durable = disk_.configured_at(durable_last_);
-    const bool is_new =
+    const bool call_changes_latest =
         std::any_of(call_.changes.begin(), call_.changes.end(), [&](const auto& change) {
             return removes_entries(change) ||
                    (change.kind == ObservationKind::appended && change.entry == latest);
         });
-    return !is_new && durable.index > known.index && durable_ != Token{} ? durable : latest;
+    const bool has_ended_a_write = durable_ != Token{};
+    if (!call_changes_latest && durable.index > known.index && has_ended_a_write) return durable;
+    return latest;
 }
 
 // Returns true if the leader may have used members that no status has shown. n1 takes up those of

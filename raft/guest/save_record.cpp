@@ -82,6 +82,7 @@ std::optional<ListedSave> read_save(ByteView record) {
         save.snapshot.state = bytes_of(from.blob());
         save.snapshot.metadata = bytes_of(from.blob());
     }
+    // The elements in braces are evaluated from left to right, so the reads keep their order.
     while (from.ok() && listed.entries.size() < entries)
         listed.entries.push_back({from.u64(), from.u32(), from.u32(), bytes_of(from.blob())});
     while (from.ok() && listed.keys.size() < keys)

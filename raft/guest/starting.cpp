@@ -71,9 +71,13 @@ void warn_of_promoted_learners(const Context& context) {
 // server whose simulated files are corrupt refuses to start instead.
 void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     Context& context = *context_;
+    // A machine's clock may be negative, but the server's must be at least 1 us. whitewater.h has
+    // unsigned times, in which 0 often means none.
     context.clock.offset_us = std::max<std::int64_t>(0, 1 - now.us);
     begin_step(now, effects);
     if (context.adapter.supports(WW_SUPPORTS_STREAMS)) {
+        // If this process ends, the simulator sends this envelope to each other server, as a kernel
+        // resets the connections of a dead process.
         Envelope{context.settings.incarnation, 0, {}, MessageKind::other}.write(effects.bytes);
         effects.farewell = {0, Envelope::size};
     }
@@ -106,6 +110,7 @@ void Guest::boot() {
     const DiskContents found = context.disk.contents();
     const ListedSave saved = found.as_one_save();
     std::vector<std::string> values = context.settings.options;
+    // The first value of each option is its default.
     if (values.empty())
         for (const Option& option : context.adapter.options())
             values.push_back(option.values.front());
@@ -132,6 +137,7 @@ void Guest::boot() {
     begin_call();
     if (from.snapshot.index != 0) {
         applier_->restore({from.snapshot.index}, view_of(from.snapshot.state));
+        // The server gets the snapshot as it saved it, and not in the form that our disk holds.
         from.snapshot = applier_->for_server(from.snapshot);
     }
     if (context.watcher) context.watcher->note_start(from);

@@ -34,6 +34,8 @@ void StatusFilter::filter(RecordedCall::Status& status, const ServerFacts& momen
     const bool has_own_entry =
         moment.saved.term == term && moment.saved.vote == self_ && moment.last_term == term;
     const bool has_led = last_leader_term_ == term || has_own_entry;
+    // The last status was that of a leader or a candidate of an earlier term, so the role in this
+    // one may be left over.
     if (term > claimed_term_.value_or(term)) old_role_since_us_ = moment.now_us;
     // A server that looks idle may be halfway through a change of term: n1 sets term 2, and waits
     // under its mutex for a thread that sleeps. So wait for a message in that term, or for a

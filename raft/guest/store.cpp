@@ -64,14 +64,19 @@ void SimulatedStore::save(const ww_save& change) {
             "adapter", "save_id",
             fmt::format("save() got the ID {} after {}", change.id, last_save_id_));
     const ww_save whole = checked(change);
+    // This save may remove entries that the call has applied, so find those while the log has them.
     if (whole.snapshot.index != 0 || whole.compact_index != 0) applier().match_applied_entries();
     last_save_id_ = std::max(last_save_id_, whole.id);
     RecordedCall& call = context().call;
     const std::size_t first_change = call.changes.size();
+    // A save without an ID gets no WW_SAVED, so the server must wait for the write.
+    const bool blocks = whole.id == 0 || context().adapter.needs(WW_NEEDS_BLOCKING_WRITES);
+    // The last change that Disk::change() appends is the observation that the write has begun.
     RecordedCall::Saving saving{context().disk.change(whole, call.bytes, call.changes),
-                                whole.id == 0 || context().adapter.needs(WW_NEEDS_BLOCKING_WRITES),
+                                blocks,
                                 {first_change, call.changes.size() - 1}};
     saves_.push_back({saving.write.token, whole.id, context().disk.log().last().index});
+    // With WW_NEEDS_SAVES_FIRST, the order in the call isn't the true one, so it proves nothing.
     if (saving.blocks && !context().adapter.needs(WW_NEEDS_SAVES_FIRST))
         mark_sent_before_save(call);
     call.actions.emplace_back(std::move(saving));
@@ -95,6 +100,7 @@ SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
     if (disk.durable() <= durable_) return Wakeup::none;
     durable_ = disk.durable();
     Index last = disk.log().base().index;
+    // One WW_SAVED stands for all earlier saves, too, so only the latest ID is kept.
     for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
         if (saves_.front().id != 0) saved_id_ = saves_.front().id;
         last = saves_.front().last;

@@ -43,6 +43,7 @@ std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& e
     CHECK(action >= WW_STREAM_CONNECT && action <= WW_STREAM_RESET, "{} is no action on a stream",
           action);
     CHECK(message.after_save == 0, "a write to a stream can't wait for a save");
+    // This also creates our end. The higher numbers are for streams that other servers dial.
     if (action == WW_STREAM_CONNECT)
         CHECK(message.stream < first_incoming &&
                   ends_.try_emplace(message.stream, End{{message.to}}).second,
@@ -50,6 +51,7 @@ std::optional<StreamLabel> Streams::write(const ww_message& message, Envelope& e
     const auto found = ends_.find(message.stream);
     if (found == ends_.end()) return std::nullopt;
     End& end = found->second;
+    // The incarnation of the peer is known only once the peer has accepted.
     const bool is_dialing = end.incarnation == 0;
     CHECK(end.peer.value == message.to, "the stream leads to {}", name_of(end.peer));
     CHECK(!is_dialing || action == WW_STREAM_CONNECT || action == WW_STREAM_RESET,

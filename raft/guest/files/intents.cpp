@@ -39,30 +39,35 @@ void OwnStore::intend(const ww_save& change) {
     last_intent_ = change.id;
     const auto intent = open_[change.id] =
         std::make_shared<PendingSave>(with_failed_entries(change).view());
-    const auto note = [this, intent] {
+    const auto record_intent = [this, intent] {
         intent->number = memory_.promises.intend(intent->change.save);
     };
-    if (change.first_index == 0) return defer(SavingStage::other, {}, note);
+    // A save that changes no entries reaches the checkers only when settle() confirms it.
+    if (change.first_index == 0) return defer(SavingStage::other, {}, record_intent);
 
     last_log_save_id_ = change.id;
-    ww_save of_log = intent->change.save;
+    ww_save log_change = intent->change.save;
     const DiskContents& before = context().disk.contents();
     ListedSave undo;
-    undo.fields.first_index = std::max(of_log.first_index, before.first().value);
+    undo.fields.first_index = std::max(log_change.first_index, before.first().value);
     for (Index i{undo.fields.first_index}; i <= before.last(); i = next(i))
         undo.entries.push_back(before.at(i));
     intent->undo.emplace(undo.view());
 
-    of_log.term = 0;
-    const RecordedCall::Part changes = show(of_log);
+    // With term 0, show() keeps the saved term and vote, so the new ones wait for settle().
+    log_change.term = 0;
+    const RecordedCall::Part changes = show(log_change);
     std::vector<Observation>& seen = context().call.changes;
+    // The server is already in the save's term, so its observations must name that term. The last
+    // one, at `changes.end`, only says that the save has begun. promise() needs `first_changed` to
+    // tell how much of the log is durable while this save is open.
     for (std::size_t i = changes.begin; i <= changes.end; ++i) {
         seen[i].term = std::max(seen[i].term, Term{change.term});
         if (i < changes.end && !intent->first_changed &&
             seen[i].kind != ObservationKind::snapshot_taken)
             intent->first_changed = seen[i].entry.index;
     }
-    defer(SavingStage::intent, changes, note);
+    defer(SavingStage::intent, changes, record_intent);
 }
 
 // Returns the save, extended by the entries of earlier appends that failed but took effect. The
@@ -74,6 +79,8 @@ ListedSave OwnStore::with_failed_entries(const ww_save& change) const {
                      {change.keys, change.keys + change.key_count}};
     const std::uint64_t last =
         std::max(context().disk.log().last().index.value, change.snapshot.index);
+    // Fill the gap between `last` and the save backward, one entry at a time. If several failed
+    // appends have an entry, the first in `failed_` wins; see loaded().
     for (std::uint64_t& first = whole.fields.first_index;
          change.entry_count > 0 && first > last + 1; --first) {
         const auto failed = std::find_if(failed_.begin(), failed_.end(), [first](const auto& save) {
@@ -101,6 +108,8 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
         }
         context().note(fmt::format("its store fails: {}", error));
         const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
+        // Only a save that changes entries becomes `last_log_save_id_`, and each such save has
+        // `undo`.
         return id == last_log_save_id_ ? promise(intent->undo->save, note)
                                        : defer(SavingStage::other, {}, note);
     }
@@ -110,6 +119,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
     if (change.keeps_log != 0 &&
         Index{change.snapshot.index} < context().disk.snapshot().last().index)
         change.snapshot = {};
+    // intend() has already shown a save with entries, except for its term and vote.
     ww_save rest = change;
     if (change.first_index != 0) {
         rest = {};
@@ -132,7 +142,9 @@ void OwnStore::promise(const ww_save& change, std::function<void()> effect) {
     Index last = log.last().index;
     for (const auto& [id, intent] : open_)
         if (intent->first_changed) last = std::min(last, previous(*intent->first_changed));
+    // The log may have no entries before the snapshot's end, so id_at() must not get such an index.
     last = std::max(last, context().disk.snapshot().last().index);
+    // The last observation of a save says what the save makes durable.
     Observation& persisting = context().call.changes[changes.end];
     persisting.entry = log.id_at(last);
     persisting.token = last_promise_ = {last_promise_.value + 1};
@@ -152,7 +164,8 @@ void OwnStore::loaded(std::uint64_t index, const ww_entry* entry, const char* er
         return;
     const std::string reason = error == nullptr ? "" : error;
     const Promises::Value found = Promises::value_of(entry);
-    // If several appends have failed, the store shows the one that took effect.
+    // If several appends have failed, the store shows the one that took effect. Move that one to
+    // the front, where with_failed_entries() looks first.
     std::stable_partition(failed_.begin(), failed_.end(), [&](const auto& failed) {
         return found.exists() && Promises::value_of(entry_in(failed->change.save, index)) == found;
     });

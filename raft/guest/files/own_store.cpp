@@ -99,7 +99,9 @@ void OwnStore::change_file(const ww_file_change& given) {
                       static_cast<FileError>(given.error)};
     if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
     if (given.error != 0) note_disk_error();
+    // After leave() or halt(), a change reaches only the real folder, and not the simulated disk.
     if (context().call.leaves) return;
+    // The ticket is the adapter's number for a sync. A sync without one blocks the server.
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
     defer(SavingStage::file, {}, [this, played = std::move(change)]() mutable {
         awaits_sync_ = played.is_sync() && played.ticket == 0;

@@ -47,6 +47,8 @@ void Promises::visit_items(const ww_save& change, Visit visit) {
         const auto last = entries_.find(index);
         const bool conflicts =
             last != entries_.end() && last->second.value.number != change.snapshot.term;
+        // The snapshot ends with entry 5 of term 3, but the log has entry 5 of term 2. The entries
+        // after it can't follow the snapshot, so the save removes them.
         if (change.keeps_log == 0 && conflicts) remove(std::next(last), entries_.end());
         visit(snapshot_, Value{index});
     }
@@ -92,6 +94,7 @@ void Promises::recovered(const ww_save& found) {
 // Compares what a store has recovered with its promises: the vote, the snapshot, the entries, and
 // the keys. Returns the first loss. An unfinished save may have happened or not.
 std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
+    // Before its first start, a store has promised nothing.
     if (is_new_) return std::nullopt;
     if (auto broken = check_vote(found)) return broken;
     const std::uint64_t covered = found.snapshot.index;
@@ -102,6 +105,7 @@ std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
                 "has {}, but had promised one up to index {}",
                 covered == 0 ? "no snapshot" : fmt::format("a snapshot up to index {}", covered),
                 snapshot_.value.number)};
+    // First look for wrong entries, and then for missing ones that the snapshot doesn't cover.
     for (std::size_t i = 0; i < found.entry_count; ++i)
         if (auto broken = check_entry(found.first_index + i, value_of(&found.entries[i])))
             return broken;
@@ -127,6 +131,7 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
     if (vote_.allows({found.term, found.voted_for})) return std::nullopt;
     const Value promised = vote_.value;
     if (found.term == promised.number) {
+        // `number` is the term, and `detail` the vote. Without a promised vote, any vote will do.
         if (promised.detail == 0) return std::nullopt;
         return DataLoss{
             "lost_vote",
@@ -135,6 +140,7 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
                 found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
                 found.term, promised.detail)};
     }
+    // An unfinished save may have written its term, but not yet its vote.
     for (const PossibleValue& possible : vote_.possible_values)
         if (possible.value.number == found.term) return std::nullopt;
     return DataLoss{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
@@ -153,6 +159,8 @@ std::optional<Promises::DataLoss> Promises::check_read(std::uint64_t index, Valu
 // it differs from the promise. `found` may be the absence of an entry.
 std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Value found) const {
     const auto known = entries_.find(index);
+    // An index that no save has written must be empty. But keep() forgets compacted entries, and
+    // those may reappear, because many stores free only whole segments.
     const bool is_allowed = known == entries_.end() ? !found.exists() || index <= compacted_
                                                     : known->second.allows(found);
     if (is_allowed) return std::nullopt;
@@ -170,6 +178,7 @@ std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Val
         return DataLoss{
             "wrong_entry",
             fmt::format("has {} with a content that it wasn't asked to keep", name(found))};
+    // Only one case is left: the store has confirmed a removal, and no later save is in doubt.
     return DataLoss{"returned_entry",
                     fmt::format("has {}, although it had promised to remove it", name(found))};
 }

@@ -23,10 +23,12 @@ void report_hidden_log_status(const ww_status& status, Context& context, Applier
     if (leads && status.term == 0) observer.missing(Evidence::roles);
     if (Term{status.term} != observer.term()) observer.step_down();
     observer.role(status);
+    // An adapter may report only one of the two indexes, so each stands in for the other.
     const Index commit{std::max(status.commit_index, status.applied_index)};
     const Index applied = status.applied_index == 0 ? commit : Index{status.applied_index};
     observer.commit(commit, context.disk.log(), {});
     if (applied != applier.applied())
+        // The entries are hidden, so one no-op stands for all that the server has applied.
         context.effects->applied.push_back({{{}, applied}, EntryKind::noop, {}});
     applier.jump_to(applied);
 

@@ -36,6 +36,7 @@ ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
     sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},
                                 Log(last, found->second.log_hash), found->second.configured);
     metadata_.clear();
+    // unwrapped() reads the two parts in this order.
     for (const ww_bytes& part : {own.state, own.metadata}) Writer(metadata_).blob(view_of(part));
     return {own.index, own.term, bytes_of(sealed_.bytes()), bytes_of(metadata_)};
 }
