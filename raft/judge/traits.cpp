@@ -22,6 +22,7 @@ std::string in_terms_of(const Traits& traits, std::string text) {
         const char* const digits = text.c_str() + position;
         std::uint64_t term = 0;
         const char* const end = std::from_chars(digits, text.c_str() + text.size(), term).ptr;
+        // This also skips a "term " that no number follows, because `term` then stays 0.
         if (term < terms_per_round) continue;
         const bool is_quoted = std::count(text.c_str(), digits, '"') % 2 == 1;
         if (is_quoted) continue;

@@ -11,10 +11,12 @@ namespace whitewater::raft {
 // a later write hides the gap from every client. Cost: two lookups.
 void Checkers::agreed_observations(const SequenceItem& item) {
     if (item.subscriber != 0) agreed_observations_of_subscriber(item);
+    // A report of progress has no value to compare.
     if (item.is_progress) return;
     const auto found = sequences_.positions.try_emplace(
         {item.sequence, item.position},
         Sequences::FirstSeen{item.node, item.hash, item.shown, event_});
+    // This is the first report of the position, which all later ones must match.
     if (found.second) return;
     const Sequences::FirstSeen& first = found.first->second;
     // n1 and n2 both report, without data, that they took a snapshot at 20. That compares no state.
@@ -42,9 +44,13 @@ void Checkers::agreed_observations_of_subscriber(const SequenceItem& item) {
         subscriber.next = std::max(before.next, item.position + 1);
     else
         subscriber = {item.position + 1, event_};
+    // A new subscriber that has named no position may begin anywhere.
     if (before.next == 0) return;
     count_comparison(Check::agreed_observations);
-    if (item.is_progress ? item.position < before.next : item.position == before.next) return;
+    const bool is_in_order =
+        item.is_progress ? item.position < before.next : item.position == before.next;
+    if (is_in_order) return;
+    // `event` is 0 until the subscriber has got its first item.
     const char* variant = before.event == 0 ? "missed_first" : "gap";
     if (item.position < before.next) variant = "out_of_order";
     if (item.is_progress) variant = "early_progress";

@@ -54,6 +54,7 @@ void KnownHazards::note(const Violation& violation, const std::string& word,
     if (violation.entries.empty()) return;
     hazard.entry = violation.entries.front();
     hazard.reach = std::max(hazard.reach, hazard.entry.index);
+    // A removal takes all later entries, too, although the violation names only one.
     if (hazard.stake == AtRisk::removed_entries)
         hazard.reach = std::max(hazard.reach, server.log.last().index);
 }
@@ -84,17 +85,23 @@ bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
     if (hazard.stake == AtRisk::everything) return true;
     if (rule.entries.empty()) {
+        // A rule without entries is about an election. An unsaved vote of n2 explains at once
+        // that n1 won with too few durable votes. It explains a second vote of n2 only after a
+        // restart has made n2 forget the first.
         const bool is_count = check_of(rule) == Check::quorum_recount;
-        const bool is_open =
+        const bool affects_election =
             hazard.stake == AtRisk::promised_vote
                 ? is_count || hazard.is_forgotten
                 : hazard.stake == AtRisk::election || hazard.stake == AtRisk::lease;
-        return is_open && is_in_term_or_earlier(hazard.term, rule, cluster) &&
+        // is_in_term_or_earlier() is false if `involved` is empty, so front() is safe.
+        return affects_election && is_in_term_or_earlier(hazard.term, rule, cluster) &&
                (is_count || rule.involved.front() == hazard.server);
     }
     const EntryId entry = rule.entries.front();
     if (!hazard.covers(entry)) return false;
     if (hazard.stake != AtRisk::promised_entries) return true;
+    // Count the real copies, and those that known hazards have promised. `servers` is indexed by
+    // node, so its first element is unused.
     NodeSet counted;
     for (const ObservedServer& server : cluster.servers.subspan(1))
         if (server.disk.holds(entry)) counted.insert(server.self);
@@ -127,6 +134,7 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
             });
         case AtRisk::commit:
             return is_about([&](EntryId entry) { return !is_safe(entry, cluster); });
+        // A bad lease changes no log. cause_of_wrong_answer() deals with its stale reads.
         case AtRisk::lease:
             return false;
         case AtRisk::everything:
@@ -152,6 +160,7 @@ bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const Observe
     const bool has_leader = leader != cluster.servers.end();
     if (hazard.stake == AtRisk::promised_entries || hazard.stake == AtRisk::removed_entries) {
         if (!has_leader) return false;
+        // Ask for the leader's entry at that index, or for its last one if its log is shorter.
         const Index index = std::min(hazard.entry.index, leader->log.last().index);
         return !has_copy(cluster.servers[hazard.server.value], {leader->log.term_at(index), index});
     }

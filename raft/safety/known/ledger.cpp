@@ -58,19 +58,22 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;
     violation.sentence = in_terms_of(traits, std::move(violation.sentence));
+    // Without any `--known`, nothing can be excused as a consequence.
     if (!findings.ignores_any()) return findings.add(check, std::move(violation));
 
     std::string word = findings.word_for(violation);
     if (word.empty()) word = known_early_vote_request(violation, findings, cluster);
     const bool is_known_hazard = !word.empty() && violation.gravity == Gravity::hazard;
     if (is_known_hazard) known_hazards_.note(violation, word, cluster);
-    const std::uint64_t start =
+    const std::uint64_t first_excusable_event =
         is_known_hazard ? start_of_call(violation, findings.all()) : violation.event;
     findings.add(check, std::move(violation));
     const Violation* harm = findings.first_property();
-    const bool is_after_harm = harm != nullptr && harm->event < start;
+    const bool is_after_harm = harm != nullptr && harm->event < first_excusable_event;
     if (is_after_harm && word.empty()) return;
-    findings.excuse_consequences(start, [&](const Violation& recorded) {
+    findings.excuse_consequences(first_excusable_event, [&](const Violation& recorded) {
+        // A known early vote request is the same mistake, and no consequence. So it still counts
+        // after a broken property.
         const std::string request = known_early_vote_request(recorded, findings, cluster);
         return is_after_harm || !request.empty() ? request
                                                  : known_hazards_.cause_of(recorded, cluster);

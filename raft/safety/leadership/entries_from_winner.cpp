@@ -23,6 +23,8 @@ void Checkers::entries_from_winner(ObservedServer& s, const SentMessage& message
     const Election* election = election_in(message.term);
     if (election != nullptr && election->leader == s.self) return;
 
+    // A server may have won although no status has shown it as leader. The judge needs to know
+    // whether the sender had the votes.
     const NodeSet votes = s.votes_in(message.term).sent | NodeSet::of(s.self);
     const Facts facts{
         {FindingFact::had_the_votes, election == nullptr && is_majority_for(s, votes)}};

@@ -55,14 +55,16 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
         }
         return false;
     };
+    // Only a message that was sent after the read arrived shows that its sender still followed the
+    // leader then. If a quorum needs messages that merely arrived later, the report says so.
     if (is_confirmed_by_messages(&Receipts::Latest::sent)) return;
 
     const bool has_heard = is_confirmed_by_messages(&Receipts::Latest::received);
     report_with(Check::read_is_confirmed, {{FindingFact::replies_left_earlier, has_heard}}, [&] {
         const NodeSet others = leaders - NodeSet::of(read.by);
-        const bool is_own = server(read.by).role == Role::leader || others.is_empty();
-        const ObservedServer& leader = server(is_own ? read.by : others.lowest());
-        const std::string who = is_own ? "it" : "its leader " + name_of(leader.self);
+        const bool is_own_leader = server(read.by).role == Role::leader || others.is_empty();
+        const ObservedServer& leader = server(is_own_leader ? read.by : others.lowest());
+        const std::string who = is_own_leader ? "it" : "its leader " + name_of(leader.self);
         if (has_heard)
             return details({"early_reply", {read.by, leader.self}, {}, read.arrived},
                            "{} served a read for which {} counted a message that was sent before "
@@ -70,7 +72,7 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
                            read.by, who);
         const NodeSet senders = leader.receipts.since(read.arrived, &Receipts::Latest::received);
         const NodeSet voters = leader.configuration.voters();
-        const std::string in_vain =
+        const std::string note_on_non_voters =
             (senders - voters).is_empty()
                 ? ""
                 : " Messages from " + list_of(senders - voters) + " don't count.";
@@ -78,7 +80,7 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
                        "{} served a read without a quorum: of the voters {}, {} had heard from {} "
                        "since the read arrived.{}",
                        read.by, voters_in(leader.configuration), who, only(senders & voters),
-                       in_vain)
+                       note_on_non_voters)
             .with_danger("A newer leader may have changed the value.");
     });
 }

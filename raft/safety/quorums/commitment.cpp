@@ -33,6 +33,7 @@ std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId en
     const bool continues_committed_log = entry.index > committed_.last().index &&
                                          s.log.holds(entry) && s.log.holds(committed_.last());
     if (!continues_committed_log) return std::nullopt;
+    // No leader has committed the first entries, so their term of commit is 0.
     if (entry <= first_entries_ && entry.index <= first_entries_.index) return Term{};
     if (!has({Evidence::disk, Evidence::members})) return s.term;
     if (had_quorum_in_its_term(entry)) return entry.term;
