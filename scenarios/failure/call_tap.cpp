@@ -62,6 +62,7 @@ class TappedConsensus final : public raft::Consensus {
 CallTap::CallTap(RunOptions& options, Listener listener)
     : listener_(std::move(listener)),
       collector_(*options.trace),
+      // The events go on to the sink that the run would have had without this tap.
       next_(options.recording == nullptr ? collector_ : *options.recording) {
     traits_ = judge_for(options).traits;
     options.recording = this;

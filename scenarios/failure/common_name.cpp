@@ -104,11 +104,14 @@ std::string common_name(const Finding& finding) {
     if (finding.subcase == Subcase::stale_read) return "stale read";
     if (finding.subcase == Subcase::lost_data) return "lost data";
     if (finding.subcase == Subcase::broken_promise) return "broken promise";
+    // An ID begins with the name of its check, as in "persisted_before_sent.vote_request".
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
+    // The lost entry held only a read, so no write was lost.
     if (check == "durability" && finding.subcase == Subcase::logged_read) return "lost commit";
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
     // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.
+    // A greater Gravity is a lighter one.
     const std::optional<raft::Check> known_check = raft::check_named(check);
     const bool is_lighter = known_check && finding.gravity > check_row(*known_check).gravity;
     if (row != nullptr && !is_lighter) return std::string(row->name);

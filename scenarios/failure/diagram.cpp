@@ -68,16 +68,17 @@ class Diagram {
             out += fmt::format("    participant {}\n", name_of(id));
         const Time end = content_.prefers_last ? failed_at(trace_) : Time::never();
         std::vector<std::string> lines;
-        std::size_t until_end = 0;
+        std::size_t lines_up_to_failure = 0;
         for (const Record& record : trace_.records) {
             if (!is_drawn(record)) continue;
             lines.push_back(line_of(record));
-            if (record.time <= end) until_end = lines.size();
+            if (record.time <= end) lines_up_to_failure = lines.size();
         }
         std::size_t first = 0;
         std::size_t last = count_that_fit(lines.begin(), lines.end(), out.size(), size);
         if (content_.prefers_last && last < lines.size()) {
-            last = until_end;
+            last = lines_up_to_failure;
+            // Count backward from the failure.
             first = last - count_that_fit(lines.rend() - static_cast<std::ptrdiff_t>(last),
                                           lines.rend(), out.size(), size);
         }

@@ -228,6 +228,8 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
                                                      const Record& record) const {
     if (placeholder == "content") {
         std::string text = content(record);
+        // content() is worded to follow a message's name, so drop the punctuation that joins the
+        // two.
         text.erase(0, text.find_first_not_of(":, "));
         return {text, text.empty()};
     }
@@ -245,6 +247,7 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
         return {to_text(Duration{static_cast<std::int64_t>(record.a)}), record.a == 0};
     CHECK(placeholder.ends_with("_meaning"), "a phrase has the unknown placeholder {}",
           placeholder);
+    // "label_meaning" explains the word that the placeholder "label" yields.
     const Value word = value(placeholder.substr(0, placeholder.find('_')), record);
     return {std::string(meaning_of_word(word.text))};
 }
@@ -291,7 +294,7 @@ std::string EventFormatter::content(const Record& record) const {
 
 // Fills in a phrase for the event. Each {placeholder} is replaced by its value, and each optional
 // [part] by its first alternative that isn't blank. The result is blank if a value outside of
-// brackets is blank.
+// brackets is blank. REQUIRES: each bracket is closed, and no [part] contains another.
 EventFormatter::Value EventFormatter::expand(std::string_view words, const Record& record) const {
     Value result;
     while (!words.empty()) {
@@ -329,6 +332,8 @@ std::string EventFormatter::by_schema(const Record& record) const {
     if (record.peer != nobody) text += " peer " + name_of(record.peer);
     if (record.msg != 0) text += fmt::format(" msg {}", record.msg);
     const auto column = [&](const Names::Column& meaning, std::uint64_t number) {
+        // An event leaves its unused fields at 0. So a 0 is shown only if the schema names the
+        // field.
         if (!meaning.is_named && number == 0) return;
         text +=
             fmt::format(" {} {}", printable(meaning.key), word_or_number(meaning.words, number));

@@ -60,6 +60,7 @@ class ReportText {
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
         const std::string end = section("The messages that matter", diagram) +
                                 section("To repeat it", commands()) + recording_error() + origin();
+        // However long the other sections are, the story keeps `min_story_words`.
         const std::size_t used =
             std::min(word_count(top + end), max_report_words - min_story_words);
         const std::size_t room =
@@ -104,6 +105,7 @@ class ReportText {
         for (std::size_t i = 0; i < main_findings_.size(); ++i) {
             const Finding& finding = *main_findings_[i];
             const std::string& words = finding.summary.empty() ? finding.sentence : finding.summary;
+            // The opening has one loss for each main finding, in the same order.
             const bool is_whole_above =
                 words.size() <= opening_.losses[i].size() || finding.name == run_.explanation.check;
             // The rest of a stall lists the servers' states, which the table of the logs shows.
@@ -219,6 +221,7 @@ class ReportText {
         if (!is_outside_raft_log(run_) && !context_.is_for_student) return {};
         std::vector<NodeId> servers = worst().servers;
         if (servers.empty() && !run_.calls.empty() && has_stopped_itself(run_))
+            // The server that stopped the run is the one that got the last call.
             servers = {run_.calls.back().node};
         if (servers.empty())
             for (const CallPart& part : run_.calls) servers.push_back(part.node);
@@ -257,8 +260,10 @@ class ReportText {
         constexpr std::size_t max_bytes_of_escape = 4;  // so that the command is never cut
         const std::string run_command =
             fenced("sh", context_.command, context_.command.size() * max_bytes_of_escape);
+        // Without a scenario file, only the test that found the failure can repeat it.
         if (context_.scenario_file.empty())
             return "With the folder of this report, run the test that found it:\n\n" + run_command;
+        // A broken rule's report may describe the run with its harm, whose files are in harm/.
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
         std::string replay_commands = fmt::format("whitewater replay {} --explain\n", folder);
         if (!run_.calls.empty())

@@ -47,6 +47,7 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
         if (std::filesystem::is_regular_file(word, ignored_error)) files.push_back(word);
     const std::filesystem::path here = std::filesystem::current_path(ignored_error);
     nlohmann::ordered_json json;
+    // A source has a file or a command, so one of the two strings is empty.
     json[source.file.empty() ? "command" : "file"] = source.file + source.command;
     if (!source.version.empty()) json["version"] = source.version;
     if (!source.checkout.empty()) json["checkout"] = source.checkout;
@@ -86,6 +87,7 @@ void remove_earlier_failure(const FailureFolder& folder) {
     std::filesystem::remove(folder.file(harm_note), may_be_missing);
     for (const char* name : {scenario, verdict, reproduce})
         std::filesystem::remove(inner.file(name), may_be_missing);
+    // remove() fails for a folder that isn't empty, which keeps the user's files.
     if (std::filesystem::is_directory(inner.path(), may_be_missing))
         std::filesystem::remove(inner.path(), may_be_missing);
 }
@@ -117,6 +119,7 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
                          const std::string& verdict) {
     namespace fs = std::filesystem;
     const fs::path path = folder.path();
+    // An existing folder is filled in place, and the rename below then changes nothing.
     const FailureFolder place(
         folder.has(".") ? path : path.parent_path() / ("." + path.filename().string() + ".new"));
     std::error_code problem;
@@ -199,6 +202,7 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         search.runs, cutoff);
     ReportContext context = context_of(shrunk);
     context.harm_note = note;
+    // If this stays empty, save_shrunk() writes the report of the broken rule's own run.
     std::string report;
     if (const std::optional<Shrunk>& harm = search.harm) {
         const FailureFolder harm_folder(folder.file(failure_files::harm));
@@ -242,6 +246,7 @@ std::optional<RecordedRun> FolderWriter::save_shrunk(const FailureFolder& folder
                                                      const ReportContext& context,
                                                      const std::string& report) {
     const std::string text = text_of(shrunk);
+    // We printed this text ourselves, so it parses.
     const Scenario saved = parse(text, folder.file(failure_files::shrunk)).value();
     const std::optional<RunResult> result = result_of(saved);
     if (!result || result->findings.empty()) return std::nullopt;
@@ -272,6 +277,7 @@ bool FolderWriter::write_run_files(const FailureFolder& folder, RecordedRun& run
             (!html.empty() && !write(folder.file(page), html)))
             return false;
     }
+    // Write before recall_difference(), or each recalled text would be saved with another heading.
     if (!run.first_difference.empty() && !write(folder.file(difference), run.first_difference))
         return false;
     recall_difference(folder, run);
@@ -299,9 +305,11 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
     // zsh takes a pasted comment for arguments, so the command has none.
     context.command =
         command_without_comment(failure_origin_, context.scenario_file, run.result.seed);
+    // A name such as @etcd is no path, and works in any directory.
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
     context.is_for_student = failure_origin_.is_course_lab;
+    // The report then tells the user to run the test with the folder.
     if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
     for (NodeId id{1}; is_node(id); ++id.value) {

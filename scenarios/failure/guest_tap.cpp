@@ -102,6 +102,7 @@ void GuestTap::Watcher::watch_raft() {
         watcher_behind(harness).note_message(complete(*given));
     };
     apply = [](ww_harness* harness, std::uint64_t index, ww_bytes command) {
+        // The index is 0 if the adapter doesn't know it.
         const std::string entry = index == 0 ? "" : fmt::format(" entry {}", index);
         tell_change(harness, fmt::format("apply{}: {}", entry, command_words(command)));
     };
@@ -157,6 +158,7 @@ void GuestTap::Watcher::watch_process() {
 void GuestTap::Watcher::watch_files() {
     change_file = [](ww_harness* harness, const ww_file_change* given) {
         const ww_file_change change = complete(*given);
+        // `paths_` has the path that each file had when the server started.
         tell_change(harness, file_words(change, watcher_behind(harness).paths_[change.file]));
     };
     recovered = [](ww_harness* harness, const ww_save* given) {

@@ -47,6 +47,7 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
     constexpr std::size_t most_with_content = 3;
     const bool joins_terms = entries.size() > most_with_content;
     std::string text;
+    // Each pass describes the entries from `i` up to, but not including, `end`.
     for (std::size_t i = 0, end = 1; i < entries.size(); i = end++) {
         const ww_entry& entry = entries[i];
         while (joins_terms && end < entries.size() && entries[end].term == entry.term) ++end;
@@ -184,6 +185,7 @@ std::string event_words(const ww_event& event) {
             return fmt::format("receives from n{}: ", event.peer);
         case WW_SAVED:
             return fmt::format("save {} is on disk", event.id);
+        // Here and in a change of members, `peer` is a flag, and not a server; see whitewater.h.
         case WW_FILE_SYNCED:
             return fmt::format("sync {} has {}", event.id, event.peer == 0 ? "finished" : "failed");
         case WW_SHUT_DOWN:
@@ -199,6 +201,7 @@ std::string event_words(const ww_event& event) {
         case WW_READ:
             return fmt::format("request {}: read", event.id);
         case WW_CHANGE_MEMBERS: {
+            // Copy the members, because the bytes of `data` need not be aligned for a ww_member.
             std::vector<ww_member> members(event.data.size / sizeof(ww_member));
             std::copy_n(raft::guest::view_of(event.data).data(), members.size() * sizeof(ww_member),
                         reinterpret_cast<std::uint8_t*>(members.data()));
@@ -213,6 +216,7 @@ std::string event_words(const ww_event& event) {
         default:
             if (event.kind >= WW_STREAM_CONNECT)
                 return fmt::format("{} on a stream with n{}", stream_word(event.kind), event.peer);
+            // Only WW_SNAPSHOT_TAKEN is left.
             if (event.data.size == 0) return "is asked to take a snapshot";
             return fmt::format("gets the state for a snapshot up to entry {}", event.id);
     }
@@ -235,6 +239,7 @@ std::string sent_words(const ww_message& message) {
         text += ", after " + entry_text(message.prev_index, message.prev_term);
     const bool names_own_log =
         message.kind == WW_FETCH || message.kind == WW_REQUEST_VOTE || message.kind == WW_PRE_VOTE;
+    // A message without entries may repeat `prev_index` as its index, which would add nothing.
     if (message.index != 0 && message.index != message.prev_index)
         text += fmt::format(", {} {}", names_own_log ? "last" : "up to",
                             entry_text(message.index, message.last_term));
@@ -261,6 +266,7 @@ std::string file_words(const ww_file_change& change, std::string_view found_as) 
                                   "fsync file {file}",
                                   "fdatasync file {file}",
                                   "read file {file}"};
+    // The adapter may pass any kind. One that is too low wraps around, and so is too high, too.
     const std::uint32_t kind = change.kind - WW_CREATE_FILE;
     std::string text =
         fmt::format(fmt::runtime(kind < forms.size() ? forms[kind] : "use file {file}"),
@@ -307,6 +313,8 @@ std::string crash_words(const ww_crash& crash) {
 // calls. It names the members only if they differ from `first_members`, with which the server
 // started.
 std::string status_words(const ww_status& status, const std::vector<ww_member>& first_members) {
+    // A status without members means the initial ones. `match_index` and `votes_received` have one
+    // element for each member, in the same order.
     const auto members = status.members == nullptr ? std::span(first_members)
                                                    : std::span(status.members, status.member_count);
     std::string text =

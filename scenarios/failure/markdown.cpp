@@ -22,6 +22,7 @@ std::string markdown_escaped(std::string_view text) {
     std::string result;
     for (std::size_t i = 0; i < plain.size(); ++i) {
         const char c = plain[i];
+        // For the first character, `i - 1` wraps around, and is_letter() returns false.
         const bool is_in_word = c == '_' && is_letter(i - 1) && is_letter(i + 1);
         if (!is_in_word && std::string_view("\\`*_[]<>#|&~$").find(c) != std::string_view::npos)
             result += '\\';

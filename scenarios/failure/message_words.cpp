@@ -16,6 +16,8 @@ namespace {
 // Returns the words for the entries that a message names, such as " up to entry 5 (term 2) after
 // entry 3 (term 1), commit 3". It says as much as the message's details allow.
 std::string entry_words(const sim::Record& sent, sim::Details details) {
+    // `sent.a` is the index of the last entry that the message names. Only an AppendEntries has a
+    // previous entry. A vote request or a fetch names the end of its sender's log.
     const auto last_term = details.find(TraceDetail::last_term);
     if (!last_term) return sent.a == 0 ? "" : fmt::format(" up to {}", sent.a);
     const std::string last = entry_text(sent.a, *last_term);
@@ -52,6 +54,7 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
     };
     const bool has_reason = details.find(TraceDetail::reason).has_value();
     std::string text = word(TraceDetail::outcome);
+    // Only a reply between servers shows its index. A reply to a client has an operation.
     if (sent.op == OperationId{} && sent.a != 0)
         text += fmt::format(" {} {}", has_reason ? "at" : "up to", sent.a);
     if (has_reason) text += ", " + word(TraceDetail::reason);

@@ -31,6 +31,8 @@ std::optional<std::size_t> last_call(const RecordedRun& run, Test test) {
 std::optional<std::size_t> call_of_event(const RecordedRun& run, sim::Seq event) {
     const auto& records = run.trace.records;
     sim::Seq seq = event;
+    // Follow the causes back to an event at a server. A dropped message causes no call, so go back
+    // from there, too. Events count from 1, and the cause 0 means none.
     while (seq != 0 &&
            (!is_node(records[seq - 1].node) || records[seq - 1].kind == sim::Kind::drop))
         seq = records[seq - 1].cause;

@@ -89,11 +89,14 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
     for (RunList rest = runs; !rest.empty();) {
         CauseGroup& group = groups.emplace_back();
         group = {.example = rest.front(), .shrunk = shrink(*rest.front())};
+        // An example that can't be shrunk counts as one without features.
         has_one_cause |= is_plain_breach(group.shrunk.value_or(Ingredients()));
         if (has_one_cause) {
             groups.front().runs = runs;
             return {groups.front()};
         }
+        // A cause that needs nothing takes all remaining runs. Any other takes at least the
+        // example, which has the commonest ingredient, so the loop ends.
         const std::string needed =
             groups.size() == most_causes_per_symptom ? "" : commonest_ingredient(group, rest);
         FailureCause cause{.symptoms = {symptom}};

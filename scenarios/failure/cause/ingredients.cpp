@@ -27,6 +27,7 @@ struct IngredientRow {
 // The features and circumstances that a failed run can have, the most informative first.
 constexpr auto ingredient_rows = [] {
     using enum IngredientKind;
+    // A fourth column names a row that implies this one. A report then mentions only that row.
     return std::to_array<IngredientRow>({
         {"joint", feature, "a joint configuration"},
         {"members", feature, "a change of members", "joint"},

@@ -91,6 +91,8 @@ class IngredientReader {
             note("second_leader");
         if (kind == configured || kind == members) read_members(record);
         if (kind == requested) read_request(record);
+        // `b` is the token of a write. Tokens grow, so the latest write is the last to become
+        // durable.
         if (kind == persisting) servers_[record.node].unsynced_write = record.b;
         if (kind == persisted && record.b >= servers_[record.node].unsynced_write)
             servers_[record.node].unsynced_write = 0;

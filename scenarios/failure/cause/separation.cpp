@@ -100,7 +100,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
     std::vector<FailedRun> failures;
     std::set<std::string> known;
     std::set<std::size_t> outranked;  // indexes of failures that a later, worse one hides
-    std::uint64_t events = UINT64_MAX;
+    std::uint64_t event_limit = UINT64_MAX;
     for (ObservedRun current = run;
          !current.result.findings.empty() && !is_inconclusive(current.result);) {
         const std::string symptom = symptom_in(current.result);
@@ -114,14 +114,17 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
                          is_in_original))
             break;
         const std::set<std::string> known_before = known;
+        // A finding that remains although its ID is known would come back in every pass.
         if (was_interrupted(current.result) || !known.insert(symptom).second) break;
 
-        events = std::min(events, events_to_repeat(current.result, scope));
+        event_limit = std::min(event_limit, events_to_repeat(current.result, scope));
         // This ignores only that one finding. It takes a repetition to identify its consequences.
         ObservedRun next = current;
         ignore_known(next.result, {symptom});
         if (repeat && is_worth_repeating(next.result, scope))
-            next = repeated(repeat, known, events);
+            next = repeated(repeat, known, event_limit);
+        // `behind` has the IDs that a user must pass to --known before a failure sets the verdict.
+        // Those are the earlier failures, and later ones if a worse finding has outranked it.
         for (const std::size_t position : outranked)
             if (!ends_before(next.result, failures[position].finding))
                 failures[position].behind.insert(symptom);
@@ -130,6 +133,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
         add_consequences(next.result, failures);
         failure.finding = worst_of(failure.pattern, current.result, next.result);
         failure.behind = known_before;
+        // The first finding of a result is its worst, and not its earliest.
         if (failure.finding.id != current.result.findings.front().id)
             outranked.insert(failures.size() - 1);
         current = std::move(next);

@@ -18,13 +18,18 @@ void EventContext::follow(const sim::Trace& trace) {
             follow_log(record);
         }
         if (kv::step_kind(record) == kv::StepKind::elect) last_elect_ = record.seq;
+        // In the event of a fault, `a` is the fault's number.
         if (record.kind == sim::Kind::fault_on && last_elect_ != 0 && record.cause == last_elect_)
             elect_faults_.insert(record.a);
+        // The rest concerns only events with a text. The texts are in the order of their events,
+        // and the first one of an operation describes its request.
         if (texts_followed_ == trace.texts.size() || trace.texts[texts_followed_].seq > record.seq)
             continue;
         const std::string_view text = trace.texts[texts_followed_++].text;
         if (record.op != OperationId{})
             requests_.try_emplace(record.op, Request{record.seq, record.node});
+        // `a` is the step's line in the scenario, and the step that begins the liveness phase has
+        // none.
         if (has_kind(record, kv::TraceKind::step) && record.a == 0 && text == "closing")
             liveness_phase_ = record.seq;
     }
@@ -56,6 +61,8 @@ inline void EventContext::follow_log(const sim::Record& record) {
     const bool is_append = has_kind(record, kv::TraceKind::appended);
     if (!is_append && !has_kind(record, kv::TraceKind::truncated)) return;
     std::vector<Subject>& terms = servers_[record.node.value].terms;
+    // `a` is the index of the appended entry, or of the first removed one. The terms that began
+    // after that index have left the log.
     while (!terms.empty() && terms.back().index > record.a) terms.pop_back();
     const std::uint64_t term = terms.empty() ? 0 : terms.back().term;
     if (!is_append) subjects_.emplace_back(record.seq, Subject{term, record.a});

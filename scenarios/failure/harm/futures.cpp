@@ -34,6 +34,8 @@ void restart_before_sync(Script& script) {
     script.write(leader, Answer::awaited);
     script.wait(script.setup().raft.heartbeat + script.trip());
     for (const NodeId id : followers) script.delay_syncs(id, script.timeout() * 2);
+    // The first write below reaches only the memory of the followers, the second is lost, and the
+    // third makes them answer.
     for (const NodeId id : followers)
         script.add("drop append_entries #2 from {} to {}", name_of(leader), name_of(id));
     for (int writes = 0; writes < 3; ++writes) script.write(leader, Answer::ignored);
@@ -51,6 +53,8 @@ void elect_without_holders(const RunPrefix& past, Script& script) {
     const NodeId candidate = draws["culprit"].one_in(5) ? past.culprit : script.one_of(lacking);
     const NodeSet voters = past.position[candidate].voters;
     const std::uint32_t size = past.position.majority_for(candidate);
+    // Prefer voters that lack the entry, because one that has it may refuse its vote. Take others
+    // only if a majority needs them.
     NodeSet group = script.random_superset(NodeSet::of(candidate), lacking & voters, size);
     group = script.random_superset(group, voters, size);
     const NodeSet restarted = draws["restarts"].any_of(
@@ -61,6 +65,7 @@ void elect_without_holders(const RunPrefix& past, Script& script) {
     script.elect(candidate);
     script.read(candidate, Answer::ignored);
     script.write(candidate, Answer::awaited);
+    // This adds no step. It tells later steps that these servers should now have the new log.
     script.position.replicate(group);
 }
 
@@ -116,6 +121,8 @@ Scenario continuation_of(const RunPrefix& past, const Draws& draws,
         elect_without_holders(past, script);
         play_terms(script, draws["terms"].any_of({0U, 0U, 1U}));
     }
+    // The new steps are text, and need the setup before them to be parsed. The earlier steps are
+    // copied as they are.
     Scenario head;
     head.setup = past.scenario.setup;
     const Result<Scenario> added = parse(print(head) + "\n" + script.text(), "the future");

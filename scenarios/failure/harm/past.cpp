@@ -62,6 +62,7 @@ void read_servers(const sim::Trace& trace, const Finding& finding, RunPrefix& pa
     };
     past.culprit = finding.servers.empty() ? position.leader : finding.servers.front();
     raft::EntryId entry = finding.entries.empty() ? last_of(past.culprit) : finding.entries.front();
+    // If the entry's term is unknown, assume that the leader's entry at that index is meant.
     if (entry.term == raft::Term{}) entry.term = views[position.leader].term_at(entry.index);
     const NodeSet servers = NodeSet::first(past.scenario.setup.machines());
     for (const NodeId id : servers) {
@@ -91,11 +92,13 @@ std::optional<RunPrefix> prefix_up_to(const Scenario& scenario, const sim::Trace
     Setup& setup = draft->setup;
     const std::uint32_t busy_clients = std::min(setup.clients, max_clients - clients_of_opponent);
     setup.clients = busy_clients + clients_of_opponent;
+    // The appended steps only guess at the cluster's state, so one that fails must be skipped.
     setup.is_lenient = true;
     setup.liveness = LivenessScope::all;
     setup.limit =
         std::max(setup.limit, finding.at - Time{} + setup.raft.election.max * further_timeouts);
-    RunPrefix past{scenario_of(*draft), busy_clients + 1, ExpectedCluster(setup)};
+    const std::uint32_t first_idle_client = busy_clients + 1;
+    RunPrefix past{scenario_of(*draft), first_idle_client, ExpectedCluster(setup)};
     read_servers(trace, finding, past);
     return past;
 }

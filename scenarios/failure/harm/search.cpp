@@ -49,6 +49,7 @@ bool has_other_cause(const Finding& harm, const RunResult& result) {
 
 // Returns the most convincing damage, such as a lost write, that follows from the broken rule which
 // `word` names. Returns null if there is none.
+// REQUIRES: the run had `word` as known, so that the rule's consequences are in `result.excused`.
 const Finding* harm_in(const RunResult& result, const std::string& word) {
     // A server that returns without its disk can harm any Raft.
     if (has_forgetful_start(result)) return nullptr;
@@ -93,6 +94,7 @@ class HarmSearch {
         }
         // Don't use optional features that the failing scenario lacks. The broken rule doesn't need
         // them, and they could trigger another bug.
+        // The last scenario is the longest.
         const std::set<Feature> used = features_of(input_.failing.back());
         if (!used.contains(Feature::joint_consensus) && !used.contains(Feature::membership) &&
             !used.contains(Feature::learners))
@@ -168,6 +170,7 @@ class HarmSearch {
             return !input_.missing.contains(feature) && draws[row_of(feature).word].one_in(2);
         };
         if (may_drop(Feature::no_pre_vote)) setup.raft.pre_vote = false;
+        // Leases rely on check-quorum, so a run with leases keeps it.
         if (may_drop(Feature::no_check_quorum) && setup.raft.reads != ReadMethod::lease)
             setup.raft.check_quorum = false;
         if (may_drop(Feature::batch)) setup.raft.batch = 1;
@@ -210,6 +213,7 @@ class HarmSearch {
         const std::uint64_t further_runs =
             rank >= HarmRank::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
         last_run_ = std::min(input_.most_runs, result_.runs + further_runs);
+        // No client has seen this harm yet, so try next to continue from it.
         if (rank == HarmRank::broken_property) starting_runs_.push_front({scenario, *harm});
     }
 
@@ -291,6 +295,8 @@ std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor
             variants.push_back(parsed.value());
     if (variants.empty() || executor.is_interrupted()) return std::nullopt;
     std::optional<Scenario> harmful;
+    // The results come in the order of `variants`, and returning false ends the runs. A
+    // HarmExecutor puts the harm first among the findings.
     std::size_t next = 0;
     executor.run(variants, {most_events_per_run, {}}, [&](const RunResult& result) {
         if (!result.findings.empty() &&

@@ -114,6 +114,7 @@ Result<KeptExample> read_example(const std::string& folder) {
     for (const char* name : names) {
         Result<Scenario> form = parse(files.text_of(name), files.file(name));
         if (!form) return form.errors();
+        // A retry wants the run's own findings, and not whether a `must` was met.
         form.value().setup.must.reset();
         form.value().source.is_of_failure = true;
         example.forms.push_back(std::move(form.value()));
@@ -123,6 +124,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         parse_cause(files.text_of(cause_file), files.file(cause_file));
     if (!cause) return cause.errors();
     example.cause = cause.value();
+    // A folder without a symptom may be from a version that had fewer IDs for stalls.
     if (example.symptom.empty()) add_variants_of_stalls(*example.cause);
     return example;
 }
@@ -144,6 +146,7 @@ Result<std::vector<KeptFailure>> read_kept_failures(const Project& project) {
             return entry.failure.mistake("there is no such folder" +
                                          (guess.empty() ? "; 'whitewater keep' makes it" : guess));
         }
+        // Compare the folders themselves, because an entry may spell the path in another way.
         auto kept = std::find_if(failures.begin(), failures.end(), [&](const KeptFailure& failure) {
             return fs::equivalent(failure.folder, folder, ignored_error);
         });

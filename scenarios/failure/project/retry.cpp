@@ -32,6 +32,8 @@ class Retrier {
         const Scenario shortest = others.front();
         others.erase(others.begin());
         if (!reproduces_in({shortest})) {
+            // `events_` is the length of the run that has just ended. A longer run gets fewer
+            // seeds.
             const std::uint64_t seeds =
                 example_.patience *
                 std::min(most_other_seeds, events_of_other_seeds / (events_ + 1));
@@ -40,6 +42,7 @@ class Retrier {
             runner_.announce_more(others.size());
             if (!reproduces_in(others) && lookalike_) outcome_.runs.push_back(*lookalike_);
         }
+        // The caller gets a run to report even if none has failed.
         if (outcome_.runs.empty()) outcome_.runs.push_back({shortest, first_pass_});
         for (JudgedRun& judged : outcome_.runs) judged.result.seed = judged.scenario.setup.seed;
         return outcome_;
@@ -59,6 +62,7 @@ class Retrier {
     // way, is divided into separate failures, and kept for the report. Others are skipped, because
     // dividing takes further runs.
     void take(const Scenario& form, const RunResult& result) {
+        // `events_` is 0 only before the first result.
         const bool is_first = std::exchange(events_, result.figures.records) == 0;
         if (is_first && result.findings.empty()) first_pass_ = result;
         std::set<std::string> ids;
@@ -107,11 +111,14 @@ class Retrier {
         const FailurePattern& pattern = failure.pattern;
         const auto is_expected_symptom = [&](const Finding& finding) {
             if (finding.id != id_without_hash(pattern.symptom)) return false;
+            // If the folder names the ID with which the failure began, only that ID will do.
+            // Otherwise, its finding or its cause must match.
             if (!example_.symptom.empty()) return finding.id == example_.symptom;
             return resembles(finding) || (!example_.cause && is_kept_failure(failure.finding));
         };
         if (std::none_of(result.findings.begin(), result.findings.end(), is_expected_symptom))
             return;
+        // Without a saved cause, the first failure with the right symptom defines the cause.
         FailureCause cause = outcome_.cause.value_or(example_.cause.value_or(cause_of(pattern)));
         cause.symptoms.insert(pattern.symptom);
         if (!has_cause(pattern, cause)) return;

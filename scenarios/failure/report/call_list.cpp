@@ -94,6 +94,7 @@ class CallList {
         std::string text;
         std::size_t repeated = 0;
         std::size_t others = 0;
+        // The pass after the last item counts those that were left out at the end.
         for (std::size_t i = 0; i <= items_.size(); ++i) {
             if (i < items_.size() && !listed[i]) {
                 ++(items_[i].rank == CallItem::Rank::repeated ? repeated : others);
@@ -141,6 +142,8 @@ class CallList {
                                  !has_kind(event, kv::TraceKind::leased);
             CallItem& item = items_[latest_[event.node]];
             item.actions.push_back(line_of(formatter_.describe_at_node(event)));
+            // mark_repeats() compares `meaning`. The end of a lease differs each time, so it stays
+            // out.
             if (!has_kind(event, kv::TraceKind::leased)) item.meaning += item.actions.back();
             item.changes |= changes;
         }
@@ -159,12 +162,14 @@ class CallList {
                               fmt::format("{:>10} {} {}", time_with_six_decimals(part.time),
                                           name_of(part.node), line_of(text))});
         }
+        // A part before its server's first call has no item to join.
         if (!latest_.contains(part.node)) return;
         if (hides_log_ && is_routine(part)) return;
         CallItem& item = items_[latest_[part.node]];
         if (part.kind == CallPart::Kind::remark) {
             item.actions.push_back("log: " +
                                    line_of(text.substr(0, text.find_last_not_of('\n') + 1)));
+            // Two logged lines that differ only in their numbers count as a repeat.
             text = without_digits(text);
         } else if (part.kind != CallPart::Kind::call) {
             item.actions.push_back(line_of(text));
@@ -200,6 +205,7 @@ class CallList {
     // The cause and the nearest calls of its server come first, and then the calls that the
     // explanation cites.
     void rank() {
+        // As in CallItem::call, these are indexes plus 1, because 0 stands for an event.
         std::set<std::size_t> in_story;
         for (const kv::Sentence& sentence : run_.explanation.sentences)
             for (const sim::Seq event : sentence.events)
@@ -208,7 +214,7 @@ class CallList {
         // After the failure, only the calls that the explanation names are of interest.
         const Time end =
             std::max(run_.result.findings.front().at, cause ? run_.calls[*cause].time : Time{});
-        cause_ = items_.size();
+        cause_ = items_.size();  // no item is the cause so far
         for (std::size_t i = 0; i < items_.size(); ++i) {
             if (items_[i].time > end && items_[i].rank != CallItem::Rank::repeated)
                 items_[i].rank = CallItem::Rank::late;
@@ -239,9 +245,12 @@ class CallList {
                 order.emplace_back(items_[i].rank,
                                    i <= cause_ ? cause_ - i : factor_after_cause * (i - cause_), i);
         std::sort(order.begin(), order.end());
+        // The extra element lets the last item look at `listed[i + 1]`.
         std::vector<bool> listed(items_.size() + 1, false);
         std::size_t used = omission_line_bytes;
         for (const auto& [rank, distance, i] : order) {
+            // An item in the middle of a gap splits it, which costs another line about omitted
+            // items.
             const bool has_gap_before = i > 0 && !listed[i - 1];
             used += text_of(i, "", max_bytes_of(i)).size() +
                     (has_gap_before && !listed[i + 1] ? omission_line_bytes : 0);
@@ -262,6 +271,8 @@ class CallList {
         std::string back;
         std::size_t first = 0;
         std::size_t last = actions.size();
+        // Take lines from both ends in turn, while the longest possible line would still fit. The
+        // mark doesn't count, because choose() measures an item without it.
         while (first < last && front.size() + back.size() - mark.size() < room - longest_call_line)
             if (first <= actions.size() - last)
                 front += line(first++);

@@ -33,6 +33,7 @@ void FoundFiles::on_record(const sim::Record& record, std::string_view /*text*/)
     const std::filesystem::path server_folder = folder_ / name_of(record.node);
     const std::filesystem::path unfinished = server_folder.string() + ".new";
     std::error_code ignored_error;
+    // Remove the earlier copy first. If this start can't be copied, that one must not pass for it.
     remove_all(server_folder, ignored_error);
     remove_all(unfinished, ignored_error);
     const sim::FileTree* const files = cluster_->world().files_at_start(record.node);

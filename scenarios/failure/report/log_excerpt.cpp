@@ -67,6 +67,7 @@ std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
     for (const sim::Record& event : run.trace.records)
         if (event.kind == sim::Kind::crash && event.node == server && event.time <= until)
             last_crash = event.seq;
+    // The order matters, because only the first line that is chosen of each form gets quoted.
     choose_with(4, cited_positions(run));
     choose_last(3, [](const CallPart&) { return true; });
     choose_last(3, [&](const CallPart& line) { return line.after < last_crash; });

@@ -71,6 +71,7 @@ class LogTable {
         }
         std::string legend;
         if (columns.empty()) legend += "No server has stored an entry.\n";
+        // A trace names its Raft only if that is not our own.
         if (!trace_.raft.empty())
             legend += "This is what each server has stored or reported; its memory may be ahead.\n";
         if (rows.find("|**") != std::string::npos) legend += "Bold: the server has committed it.\n";
@@ -119,6 +120,7 @@ class LogTable {
                                       view.vote == id && view.leader == nobody;
         if (!unreported_.contains(raft::Evidence::roles) && !may_be_candidate)
             state = fmt::format("{}, {}", name_of(view.role), state);
+        // This turns "pre_candidate" into "pre-candidate".
         std::replace(state.begin(), state.end(), '_', '-');
         if (const auto snapshot = snapshots_.find(id); snapshot != snapshots_.end())
             state += fmt::format(", snapshot at {}", snapshot->second);
@@ -131,6 +133,7 @@ class LogTable {
         constexpr std::size_t longest_command = 24;
         if (index > view.last) return {};
         const raft::EntryId entry{view.term_at(index), index};
+        // Term 0 means that the trace doesn't tell the entry's term.
         std::string cell = entry.term == raft::Term{} ? "?" : term_words(entry.term);
         // Show the command only if it is unambiguous. A buggy Raft may give two commands the same
         // index and term.
@@ -158,6 +161,8 @@ class LogTable {
                 columns.back().last = index;
                 continue;
             }
+            // The table is full. Stop if a column after `focus` is in it, or else drop the oldest
+            // column.
             if (columns.size() == most_columns) {
                 if (focus != raft::Index{} && columns.back().first > focus.value) break;
                 columns.erase(columns.begin());

@@ -35,6 +35,9 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
         // One call may commit a change, break a rule, and only then report the new members.
         if (last == 0 || event.time > trace.records[last - 1].time) break;
         was_asked = was_asked || has_kind(event, requested);
+        // In the three kinds of events below, `a` and `term` are the index and the term of an
+        // entry. `configured` says that a server uses its members, and `members` that they are
+        // committed.
         const auto has_same_entry = [&](const MemberChange& earlier) {
             return earlier.appended->a == event.a && earlier.appended->term == event.term;
         };

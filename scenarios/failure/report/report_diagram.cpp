@@ -107,6 +107,7 @@ class SmallDiagram {
         std::string all_lifelines;
         for (const NodeId id : participants_) {
             text += fmt::format("    participant {}\n", name_of(id));
+            // After the last pass, this spans from the first participant to the last.
             all_lifelines = fmt::format("{},{}", name_of(participants_.lowest()), name_of(id));
         }
         for (const auto& [seq, label] : labels_) {
@@ -227,10 +228,12 @@ std::string report_diagram(const RecordedRun& run) {
         // A remark on the end of the run stands at its last event, whatever that is.
         if (event == run.trace.records.size() && sentence.check.empty()) continue;
         const sim::Seq distance = std::max(event, cause) - std::min(event, cause);
+        // Only a sentence that reports a violation names a check. The distance 0 puts it first.
         order.emplace_back(sentence.check.empty() ? distance : 0, &sentence);
     }
     std::stable_sort(order.begin(), order.end(),
                      [](const auto& a, const auto& b) { return a.first < b.first; });
+    // Offer the main event of every sentence before the supporting events of any.
     for (const auto& [distance, sentence] : order) {
         diagram.add_if_message_or_fault(sentence->events.front());
         diagram.add_messages_before(sentence->events.front(), 1);

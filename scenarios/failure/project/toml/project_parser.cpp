@@ -53,6 +53,8 @@ class ProjectParser {
 
     // Returns the project, or its mistakes in the order of their lines.
     Result<Project> parse() {
+        // Check this before parsing, because toml++ recurses for each dot, and could overflow the
+        // stack.
         for (toml::source_index i = 0; i < lines_.size(); ++i)
             if (std::count(lines_[i].begin(), lines_[i].end(), '.') > most_dots_per_line)
                 return value_at({{i + 1, 1}, {}, {}})
@@ -143,7 +145,10 @@ class ProjectParser {
                 "this Whitewater reads only format = 1; a higher one needs a later version");
         check_keys(top, top_keys);
         read_raft(top);
+        // The second argument of text_in() and its kin is an example for error messages, not a
+        // default.
         project_.fail_on = text_in(top.get("fail-on"), "advice");
+        // This refuses "harm", which always fails a run, and an unknown word, which yields nullopt.
         if (project_.fail_on && raft::gravity_named(project_.fail_on.text) <= raft::Gravity::harm)
             refuse(project_.fail_on, R"(write "advice" or "hazard")");
         const ProjectValue fallback = text_in(top.get("base-fallback"), "release");
@@ -176,6 +181,7 @@ class ProjectParser {
             refuse(project_.command, "'raft' already names the Raft; remove one of the two");
         if (project_.source && project_.version)
             refuse(project_.version, "'source' already names the code; remove one of the two");
+        // After an earlier mistake, such as a misspelled key, the Raft may only seem to be missing.
         for (const ProjectValue& code_choice : {project_.source, project_.version})
             if (code_choice && !project_.raft && errors_.empty())
                 refuse(code_choice, "this needs a library, such as raft = \"@hashicorp\"");
@@ -202,6 +208,7 @@ class ProjectParser {
                                    text_in(table.get("reason"), "The vote is two writes."),
                                    text_in(table.get("link"), "https://example.com/issues/1")};
         project_.known.push_back(known);
+        // A misspelled key or a wrong value would look missing below, so don't report it twice.
         if (errors_.size() > errors_before) return;
         if (bool(known.failure) == bool(known.id))
             refuse(value_at(node.source()), "this entry needs either a 'failure' or an 'id'");
