@@ -51,6 +51,8 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
         if (!failed.folder.empty()) problem.command_and_folder.push_back(failed.folder);
     }
     problem.ids.merge(ids_of(failed));
+    // The rest serves to group failures by cause, and to choose their examples. The project already
+    // has the cause and an example of a kept failure.
     if (failed.is_kept) return;
     RunId& first =
         first_runs_.try_emplace({failed.finding.id, failed.pattern.symptom}, run).first->second;
@@ -131,6 +133,8 @@ bool Summary::is_far_over_a_budget() const {
 RunResult Summary::judge_whole_campaign() const {
     RunResult result = judge_budgets(&BudgetTotals::is_over);
     if (missing_runs_) return result;
+    // One shard can be far over a budget while the sum of all shards is within it. No finding then
+    // fails the search, but that shard has skipped seeds, so the search must not pass.
     if (has_ended_early_ && result.findings.empty())
         result.findings.push_back(
             make_finding(Verdict::undecided, "campaign.unfinished",
@@ -151,12 +155,15 @@ void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
                                          "this Raft can run none of the scenarios")});
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
         const scenarios::Tally& tally = tallies_[i];
+        // After a failure or an early end, the campaign already has a reason not to pass.
         if (tally.runs == 0 && total_.failed == 0 && !missing_runs_)
             problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
                                              "it never ran; give the search more time or seeds"),
                                 i});
         const auto found = tally.exemptions.find(scenarios::vacuous_run);
-        if (found == tally.exemptions.end() || found->second.runs < tally.runs) continue;
+        const bool is_always_vacuous =
+            found != tally.exemptions.end() && found->second.runs >= tally.runs;
+        if (!is_always_vacuous) continue;
         const auto& vacuous = found->second;
         problems.push_back(
             {make_finding(Verdict::vacuous, "campaign.always_vacuous",
@@ -173,6 +180,7 @@ std::vector<CampaignProblem> Summary::problems() const {
     std::vector<CampaignProblem> problems;
     problems.reserve(failed_.size());
     for (const auto& [scenario_and_id, problem] : failed_) problems.push_back(problem);
+    // add_failure() has given each of these problems a scenario.
     std::stable_sort(problems.begin(), problems.end(),
                      [](const CampaignProblem& a, const CampaignProblem& b) {
                          return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
@@ -195,6 +203,7 @@ Verdict Summary::verdict() const {
 // Writes the JUnit file, if one is named, and returns the exit code. It first warns of each value
 // of --known that matched nothing, because that is a typo, or the bug is gone.
 int Summary::finish(const std::string& junit_file) const {
+    // A value may match no single run, but a finding about all runs, such as an exceeded budget.
     const std::set<std::string> excused = judge_whole_campaign().known;
     const std::vector<std::string_view> checks(raft::check_names().begin(),
                                                raft::check_names().end());
@@ -203,6 +212,7 @@ int Summary::finish(const std::string& junit_file) const {
     for (const std::string& word : plan_.options.known) {
         if (total_.exemptions.contains("known." + word) || excused.contains(word)) continue;
         unused += (unused.empty() ? "'" : " or '") + word + "'";
+        // Suggest a spelling only if the part before the dot names no check.
         if (hint.empty() && !raft::check_named(raft::check_in(word)))
             hint = scenarios::did_you_mean(raft::check_in(word), checks);
     }

@@ -37,10 +37,12 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
     if (found == tally.consequences.end()) return known;
     for (const auto& [id, group] : found->second) {
         const std::string runs = counted(group.runs, "run");
-        if (id != scenarios::rest_of_run) known.other_ids.push_back(group.example.what);
-        sentence += id == scenarios::rest_of_run
-                        ? fmt::format(" It ended {}.", runs)
-                        : fmt::format(" It led to {} in {}.", group.example.what, runs);
+        if (id == scenarios::rest_of_run) {  // no finding, but the part of a run that was cut off
+            sentence += fmt::format(" It ended {}.", runs);
+        } else {
+            known.other_ids.push_back(group.example.what);
+            sentence += fmt::format(" It led to {} in {}.", group.example.what, runs);
+        }
     }
     return known;
 }
@@ -53,6 +55,7 @@ void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string
     std::map<std::string, std::vector<std::string>> checks;
     for (const auto& [id, group] : tally.exemptions) {
         const scenarios::Exemption& skipped = group.example;
+        // A check may need several things, and is then listed under each of them.
         const std::string& remedies = skipped.remedy;
         for (std::size_t start = 0; start < remedies.size();) {
             const std::size_t end = std::min(remedies.find(separator, start), remedies.size());
@@ -97,8 +100,10 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& 
     std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
     for (const CampaignProblem& problem : problems) {
-        if (causes_ && problem.runs > 0) continue;
+        const bool is_of_failed_runs = problem.runs > 0;  // else only all runs together show it
+        if (causes_ && is_of_failed_runs) continue;
         const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
+        // A problem of the whole campaign has no scenario to add to a group, so it stands alone.
         if (is_first || !problem.scenario) {
             groups.push_back(listed(problem));
             continue;
@@ -143,6 +148,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
         entries.back().first_run = run_name(group.first);
         entries.back().command = command_to_repeat(plan_, group.first);
     }
+    // These values of --known have excused a finding about all runs, so they have no first run.
     if (stage == Stage::ended)
         for (const std::string& word : judge_whole_campaign().known)
             entries.push_back(entry_for_known_id(total_, word));
@@ -165,6 +171,7 @@ void Summary::add_remarks(Digest& digest) const {
         digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
     for (const auto& [id, group] : total_.exemptions)
         add_exemption(group.example, group.runs, run_name(group.first));
+    // The remarks on all runs together have no number of runs, and no first run.
     const scenarios::RunResult together = judge_whole_campaign();
     for (const scenarios::Finding& finding : together.advice)
         digest.advice.push_back({finding.id, finding.sentence});
@@ -196,14 +203,18 @@ void Summary::add_notes(Digest& digest) const {
     std::size_t named = 0;
     for (const scenarios::Exemption& scenario : plan_.left_out) {
         const bool is_only_result = plan_.scenarios.empty() && named == 0;
-        if (named == most_left_out || (scenario.what.starts_with('@') && !is_only_result)) continue;
+        const bool is_of_library = scenario.what.starts_with('@');
+        if (named == most_left_out || (is_of_library && !is_only_result)) continue;
         digest.notes.push_back(plan_.line_for_left_out(scenario));
         ++named;
     }
     for (const std::string& line : lines_for_inapplicable_runs()) digest.notes.push_back(line);
     std::vector<std::string> scenario_warnings;  // of several, only their number is shown
-    for (const std::string& warning : warnings())
-        (warning.starts_with("warning: ") ? digest.notes : scenario_warnings).push_back(warning);
+    for (const std::string& warning : warnings()) {
+        // A warning about a scenario starts with the scenario's name instead.
+        const bool is_about_adapter = warning.starts_with("warning: ");
+        (is_about_adapter ? digest.notes : scenario_warnings).push_back(warning);
+    }
     if (scenario_warnings.size() == 1) digest.notes.push_back(scenario_warnings.front());
     if (scenario_warnings.size() > 1)
         digest.notes.push_back(counted(scenario_warnings.size(), "warning") +

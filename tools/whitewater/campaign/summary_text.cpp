@@ -161,7 +161,7 @@ JunitCase Summary::case_of_scenario(std::size_t index,
     JunitCase test{.name = printable(plan_.scenarios[index].name), .time = times_[index]};
     for (const CampaignProblem& problem : all_problems) {
         if (problem.scenario != index) continue;
-        if (test.outcome != failed) {
+        if (test.outcome != failed) {  // a case has one message, so the first problem gives it
             test.outcome = failed;
             test.message = printable(problem.finding.sentence);
             test.type = scenarios::name_of(problem.finding.verdict);
@@ -204,12 +204,15 @@ std::string Summary::junit() const {
         const JunitCase whole = case_of_scenario(i, all_problems);
         cases.push_back(whole);
         const scenarios::Tally& tally = tallies_[i];
+        // `ended` counts the runs that a known failure has cut short. They get a case of their own,
+        // unless the scenario's case is already skipped because of them.
         if (tally.ended > 0 && (tally.passed > 0 || whole.outcome == failed))
             cases.push_back({whole.name + ": " + scenarios::ended_by_known, skipped,
                              "a known failure ended " + counted(tally.ended, "run")});
     }
     const scenarios::RunResult together = judge_whole_campaign();
     for (const scenarios::Finding& advice : together.advice)
+        // Advice fails nothing, so its case has no message and no type, but only details.
         cases.push_back({advice.id, passed, "", "", line_for(advice)});
     for (const scenarios::Exemption& exemption : together.exemptions)
         cases.push_back({printable(exemption.id), skipped, line_for(exemption)});

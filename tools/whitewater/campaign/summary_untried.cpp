@@ -30,6 +30,7 @@ std::vector<UntriedFeature> Summary::untried() const {
     if (total_.passed == 0 || (plan_.ends_at_failure && total_.failed > 0)) return {};
 
     const bool is_ours = plan_.raft.empty();
+    // With our own Raft, only a sample of the runs notes which features have worked.
     const FeatureEvidence evidence{.tally = total_,
                                    .is_ours = is_ours,
                                    .is_swarm = plan_.is_swarm || plan_.is_all_drawn(0),

@@ -210,7 +210,8 @@ class UntriedList {
                                      owner, object, remedy_for(feature))});
     }
 
-    // Adds one item for all requests, or for all operations, that no server got.
+    // Adds one item for all requests, or for all operations, that no server got. `id` is the plural
+    // for the sentence, and `prefix` marks that kind among the declared names.
     void add_named(const std::string& id, std::string_view prefix) {
         std::vector<std::string> words;
         for (const std::string& name : declared_.names)

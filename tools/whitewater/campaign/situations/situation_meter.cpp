@@ -71,6 +71,7 @@ void SituationMeter::follow_server(const sim::Record& event) {
     using enum kv::TraceKind;
     Server& server = servers_[event.node.value];
     const auto kind = static_cast<kv::TraceKind>(event.kind);
+    // A restart forgets all else. on_details() replaces the members at the next `configured` event.
     if (kind == recovered) server = {.last = event.a, .members = first_members_};
     if (kind == recovered || kind == role_changed || kind == term_changed) server.term = event.term;
     if (kind == role_changed) {
@@ -78,7 +79,7 @@ void SituationMeter::follow_server(const sim::Record& event) {
         server.transfers_until = {};
     }
     if (kind == appended || kind == snapshot_loaded) server.last = event.a;
-    if (kind == truncated) server.last = event.a - 1;
+    if (kind == truncated) server.last = event.a - 1;  // `a` is the first removed index
     if (kind == committed || kind == snapshot_loaded) server.committed = event.a;
     if (kind == applied || kind == restored) server.applied = event.a;
     if (kind == persisting) server.begun_save = event.b;
@@ -108,13 +109,15 @@ void SituationMeter::follow_transfer(const sim::Record& request) {
 // property in the list of situation_meter.hpp. Terms and indices count only by how they compare, so
 // that the same situation has the same number in every run.
 SituationId SituationMeter::situation_at(const sim::Record& delivery) const {
-    constexpr std::uint32_t role_count = 5;
+    constexpr std::uint32_t role_count = 5;  // the values of raft::Role
     const Server& receiver = servers_[delivery.node.value];
-    const std::uint64_t index = delivery.a;
+    const std::uint64_t index = delivery.a;  // the index of the log that the message names
     Digits digits;
     digits.add(static_cast<std::uint32_t>(receiver.role), role_count);
     digits.add(delivery.label, raft::message_kind_count);
     digits.add_rank({rejections_.contains(delivery.msg)});
+    // add_rank() adds the number of true conditions: here 0 for an older term, 1 for the same, and
+    // 2 for a newer one.
     digits.add_rank({delivery.term >= receiver.term, delivery.term > receiver.term});
     digits.add_rank({index >= receiver.committed, index >= receiver.last, index > receiver.last});
     for (const NodeId id : {delivery.node, delivery.peer})

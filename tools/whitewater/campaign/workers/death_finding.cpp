@@ -64,8 +64,10 @@ Finding assertion_finding(const Death& death, const std::string& when) {
         fmt::format("assertion `{}` failed in {} ({}:{}){}", expression, function, file,
                     failed.line, when),
         {expression, function, file});
-    const CrashReport crash =
-        with_stack({expression, {scenarios::function_in(function), function + expression}}, death);
+    // The expression stands for the reason of the crash. It comes from shared memory, and not from
+    // the output, so the same report serves for the new ID and for the old one.
+    const scenarios::CrashPlace place{scenarios::function_in(function), function + expression};
+    const CrashReport crash = with_stack({expression, place}, death);
     identify(finding, crash, crash);
     return finding;
 }
@@ -108,6 +110,8 @@ Finding hang_finding(const Death& death, const std::string& place, const std::st
     const char* symptom = death.cause == Death::Cause::sleep
                               ? "slept for seconds without using the processor"
                               : "did not end";
+    // Without a program behind a pipe, the Raft ran in the worker itself. In both cases, the last
+    // argument of make_finding() only keeps the signature as earlier versions computed it.
     if (death.activity.program == Activity::Program::none)
         return make_finding(Verdict::safety, "hang." + place,
                             fmt::format("an event {}{}, so the process was killed", symptom, when),
@@ -117,7 +121,7 @@ Finding hang_finding(const Death& death, const std::string& place, const std::st
         fmt::format("an event {}{}, so the program was killed{}", symptom, when,
                     death.cause == Death::Cause::sleep ? "; does it write `D` and flush?" : ""),
         {""});
-    finding.old_id = "hang.program";
+    finding.old_id = "hang.program";  // users may have saved this ID of earlier versions
     return finding;
 }
 
@@ -141,6 +145,8 @@ Finding finding_for_cause(const Death& death) {
             death);
     if (death.cause == Death::Cause::hang || death.cause == Death::Cause::sleep)
         return hang_finding(death, place, call);
+    // From here on, `code` is a signal. If the pool had sent the SIGKILL, Worker::death() would
+    // have named one of the causes above.
     if (death.code == SIGKILL)
         return make_finding(
             Verdict::internal_error, "lost.killed",

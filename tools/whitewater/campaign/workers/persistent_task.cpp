@@ -19,8 +19,8 @@ WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask sear
         if (assignment.input.empty()) return search(assignment);
         Reader reader(assignment.input);
         const auto text = read_value<std::string>(reader);
-        const Result<scenarios::Scenario> parsed =
-            scenarios::parse(text, read_value<std::string>(reader));
+        const auto file = read_value<std::string>(reader);
+        const Result<scenarios::Scenario> parsed = scenarios::parse(text, file);
         ScenarioTask task{options};
         task.options.max_events = read_value<std::uint64_t>(reader);
         task.options.until = read_value<std::optional<Time>>(reader);
@@ -28,7 +28,9 @@ WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask sear
         task.is_recorded = read_value<bool>(reader);
         if (parsed) {
             const std::vector<scenarios::Scenario> only{parsed.value()};
-            return task_of(only, task)({0, only.front().setup.seed, assignment.should_stop});
+            // The pool's "seed" is only an index here. The real seed is in the scenario's text.
+            const Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
+            return task_of(only, task)(own_seed);
         }
         // The search for a failure's consequences varies settings without checking that the steps
         // still fit them, so the text may not parse. Nobody could repeat such a run, so it counts

@@ -29,13 +29,15 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 }
 
 // Returns a pool that runs each scenario with its own seed. The "seeds" that the pool counts are
-// indices into `scenarios`.
+// indices into `scenarios`. REQUIRES: `scenarios` isn't empty, and outlives the pool.
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
     PoolOptions pool_options{
         .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
     if (PersistentWorkers* workers = options_.persistent_workers.get()) {
+        // These workers may have been forked before `scenarios` existed, so each run is sent to
+        // them as an input. No run comes without one, so the task for a search stays empty.
         if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
         pool_options.batch = persistent_batch;
         pool_options.input_of = [&scenarios, task](std::uint64_t i) {
@@ -64,6 +66,7 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
+        // `outcome->seed` is an index, which answer_of() takes for the seed if the worker has died.
         result.seed = scenarios[outcome->seed].setup.seed;
         if (outcome->death) {
             recover_lost_findings(scenarios[outcome->seed], task.options,

@@ -102,7 +102,7 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
             run.recording_error =
                 recording_error(*first_end, second_end ? "the trace" : "the calls");
         }
-        if (is_ours && second_end) return Bytes();
+        if (is_ours && second_end) return Bytes();  // even the trace alone can't be recorded
     }
     Bytes binary = trace_of(outcome, only_scenario, options);
     if (!binary.empty()) run.trace = trace_in(binary);

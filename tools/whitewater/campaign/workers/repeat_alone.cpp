@@ -39,6 +39,7 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
                                              scenarios::RunOptions options,
                                              const Assignment& assignment, RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
+    // Another verdict means Ctrl-C or a kill from outside. Before the first step, nothing was lost.
     if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
     const ScenarioTask task{.options = std::move(options), .wants_ingredients = true};
@@ -46,10 +47,14 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
         outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(repetition);
     RunResult& repeated = answer.result;
+    // A repetition that gets as far as `steps` ends there, with the finding about the death.
     const bool ends_earlier = repeated.figures.steps != steps;
     // A Raft that isn't deterministic may go another way, and then the repetition tells nothing.
     if (repetition.death || (ends_earlier && repeated.findings.empty())) return {};
-    if (ends_earlier || !repeated.excused.empty() || repeated.findings.size() > 1) {
+    const bool shows_more_than_death =
+        ends_earlier || !repeated.excused.empty() || repeated.findings.size() > 1;
+    if (shows_more_than_death) {
+        // Keep the original output, because only the worker that died has printed why.
         repeated.raft = result.raft;
         repeated.standard_error = result.standard_error;
         result = std::move(repeated);

@@ -55,12 +55,15 @@ inline auto fields_of(scenarios::Trial& trial) {
 }
 
 // Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable
-// value is written as its raw bytes.
+// value is written as its raw bytes. `value` is a copy because fields_of(), which also serves for
+// reading, takes no constant.
 template <class Value>
 void write_value(Value value, Writer& writer) {
     if constexpr (std::is_same_v<Value, std::string>) {
         writer.blob(as_bytes(value));
     } else if constexpr (requires { value.second; }) {
+        // This is an entry of a map, whose key and value read_value() reads separately. So it must
+        // not be written as raw bytes, even if it is trivially copyable.
         write_value(value.first, writer);
         write_value(value.second, writer);
     } else if constexpr (std::is_trivially_copyable_v<Value>) {

@@ -46,9 +46,11 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
         finding = scenarios::finding_of(failure);
         finding.at = activity().now;
     } catch (const EndOfRecording& end) {
+        // trace_of() has stopped the run just before the event that killed an earlier worker.
         finding = end.finding;
     }
     finding.event = activity().event;
+    // The runner didn't get to its end, where it would have given the trace its findings.
     if (options.recording != nullptr && options.trace != nullptr)
         scenarios::set_findings(*options.trace, {finding});
     RunResult result = result_with(finding, options.seed);
@@ -119,12 +121,15 @@ ScenarioAnswer run_and_separate_failures(const Attempt& attempt, const RunOption
         // We marked these IDs as known only for this repetition, so the summary must not list them.
         std::erase_if(
             last_repetition->result.exemptions, [&known](const scenarios::Exemption& exemption) {
+                // An exemption that follows from another one goes with that one, which `under`
+                // names.
                 const std::string& id = exemption.under.empty() ? exemption.id : exemption.under;
                 return id.starts_with("known.") && known.contains(id.substr(id.find('.') + 1));
             });
         return scenarios::ObservedRun{last_repetition->result, last_repetition->ingredients};
     };
     answer.failures = failures_in({answer.result, answer.ingredients}, repeat, reach);
+    // After Ctrl-C, the list of failures may be incomplete, so the whole run counts as interrupted.
     if (last_repetition && was_interrupted(last_repetition->result)) return *last_repetition;
     answer.reran_ignoring_failures =
         last_repetition && reach == scenarios::SeparationScope::whole_run;
@@ -172,6 +177,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         if (answer.reran_ignoring_failures) answer.continued_run = read_value<RunResult>(reader);
         CHECK(reader.ok(), "a worker sent an incomplete result");
         if (!answer.result.findings.empty()) answer.result.standard_error = outcome.output;
+        // The trace comes last, without a size.
         const ByteView trace = reader.raw(reader.remaining());
         answer.trace.assign(trace.begin(), trace.end());
         return answer;
@@ -180,6 +186,7 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
     RunResult& result = answer.result = result_with(finding_for(*outcome.death), outcome.seed);
     result.standard_error = outcome.death->output;
     result.figures.ended = activity.now;
+    // recover_lost_findings() ends its repetition of the run at this step.
     result.figures.steps = activity.steps;
     result.figures.records = activity.event;
     return answer;

@@ -35,7 +35,7 @@ void note_stack(int signal) {
     const auto count =
         static_cast<std::size_t>(::backtrace(addresses.data(), CrashStack::most_frames));
     Dl_info own_program{};
-    ::dladdr(&noted_stack, &own_program);
+    ::dladdr(&noted_stack, &own_program);  // any address in Whitewater itself will do
     noted_stack->size = 0;
     for (std::size_t i = interrupted_frame; i < count; ++i) {
         // All frames but the top one hold return addresses, which may lie just past their function.
@@ -44,6 +44,7 @@ void note_stack(int signal) {
         Dl_info object{};
         if (::dladdr(code, &object) == 0 || object.dli_fbase == own_program.dli_fbase) continue;
         CrashStack::Frame frame{};
+        // The last byte stays 0, and ends a path that is too long.
         std::string_view(object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
         frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
         noted_stack->frames[noted_stack->size++] = frame;
@@ -69,6 +70,7 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
     };
     for (std::size_t i = 0; i < header.e_shnum; ++i) {
         const auto table = section(i);
+        // A stripped file has only SHT_DYNSYM, with its exported functions.
         if (table.sh_type != SHT_SYMTAB && table.sh_type != SHT_DYNSYM) continue;
         for (std::uint64_t position = 0; position < table.sh_size && file;
              position += sizeof(ElfW(Sym))) {
@@ -78,8 +80,8 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
                 offset >= symbol.st_value && offset < symbol.st_value + symbol.st_size;
             if (!is_function || !contains_offset) continue;
             std::string name;
-            file.seekg(
-                static_cast<std::streamoff>(section(table.sh_link).sh_offset + symbol.st_name));
+            const auto names = section(table.sh_link);  // the strings of this table of symbols
+            file.seekg(static_cast<std::streamoff>(names.sh_offset + symbol.st_name));
             std::getline(file, name, '\0');
             return name;
         }

@@ -105,13 +105,13 @@ Worker::Worker(const WorkerTask& task) {
     if (process_ == 0) {
         // The worker ends with the main process, even if that is killed.
         ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-        if (::getppid() != parent) ::_exit(1);
+        if (::getppid() != parent) ::_exit(1);  // the main process has ended before prctl()
         socket_ = ends[1];
         work(task);
     }
     const int start_error = errno;
     ::close(ends[1]);
-    if (process_ < 0) {
+    if (process_ < 0) {  // fork() has failed, or mmap() has, and `process_` is still -1
         ::close(ends[0]);
         if (memory != MAP_FAILED) ::munmap(memory, sizeof(SharedState));
         errno = start_error;
@@ -159,14 +159,15 @@ void Worker::work(const WorkerTask& task) {
 void Worker::run_order(ByteView order, const WorkerTask& task) {
     Reader reader(order);
     const std::uint64_t order_number = shared_->begun_order = reader.u64();
-    const SeedRange seeds{reader.u64(), reader.u64(), reader.u64()};
+    const SeedRange seeds{reader.u64(), reader.u64(), reader.u64()};  // braces keep the order
     const auto is_wanted = [&] { return shared_->wanted_order == order_number; };
     Assignment assignment{seeds.scenario, seeds.first,
                           [&] { return shared_->should_stop || !is_wanted(); }};
     for (; is_wanted(); ++assignment.seed) {
+        // An order has either an input for each seed, or none at all.
         if (!reader.at_end()) assignment.input = reader.blob();
         const Bytes answer = answer_or_abort(task, assignment);
-        std::fflush(nullptr);
+        std::fflush(nullptr);  // so that what the Raft has printed counts for this seed
         const std::string output = output_.take(output_to_keep(shared_->activity));
         std::array<std::uint8_t, answer_header_bytes> header{};
         store_le<std::uint64_t>(order_number, header.data());
@@ -178,9 +179,10 @@ void Worker::run_order(ByteView order, const WorkerTask& task) {
         // Exit if the adapter's program has ended. If it ran in our memory, only that frees its
         // heap.
         if (shared_->activity.program == Activity::Program::ended) {
-            shared_->begun_order = 0;
+            shared_->begun_order = 0;  // so that died_in_current_order() blames no seed
             ::_exit(0);
         }
+        // Test this before the increment, because `last` may be UINT64_MAX.
         if (assignment.seed == seeds.last) return;
     }
 }
@@ -225,7 +227,7 @@ pollfd Worker::news() const {
 // of a further answer stays in `received_`. Answers to a canceled order are dropped, because the
 // worker may have sent them before it noticed.
 std::vector<Worker::Answer> Worker::receive() {
-    send_orders();
+    send_orders();  // the socket may have had no room for them in assign()
     std::array<std::uint8_t, 65'536> part;
     ssize_t size = 0;
     while ((size = ::read(socket_, part.data(), part.size())) > 0 || (size < 0 && errno == EINTR))
@@ -312,6 +314,8 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     const volatile Activity& activity = shared_->activity;
     const Position position{activity.seed, activity.steps};
     const bool has_progressed = std::exchange(position_, position) != position;
+    // Start measuring again. Whitewater may judge a run for a long time without any event, and the
+    // start of a program is no event either.
     if (has_progressed || !activity.is_simulating ||
         activity.program == Activity::Program::starting) {
         cpu_at_step_ = cpu_time();
@@ -322,6 +326,7 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
     if (cpu_time() - cpu_at_step_ >= limits.busy) return Death::Cause::hang;
     if (!programs::is_asleep(process_)) return std::nullopt;
 
+    // A sleeping worker may be waiting for the adapter's program, so see what that is doing.
     const programs::Descendants programs = programs::descendants_of(process_);
     if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
