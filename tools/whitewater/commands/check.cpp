@@ -61,6 +61,7 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
     options.model = text_of(parsed, "model");
     options.is_exact = parsed.has("exact");
     options.json = parsed.has("json");
+    // An empty --init is a value, too, and differs from none.
     if (parsed.has("init")) options.initial = text_of(parsed, "init");
     if (parsed.has("ignore"))
         options.ignore = parsed.options["ignore"].as<std::vector<std::string>>();
@@ -88,6 +89,7 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
 // operations, or events. A value may have several pairs with commas. An unknown name of ours is an
 // error, because a typo would otherwise be ignored.
 Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
+    // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
         " client op key group value result expected swapped start end outcome error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
@@ -99,7 +101,8 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
                                   linearizability::is_known_operation(ours) ||
                                   server_event_named(ours);
-            if (!is_known || ours.size() + 1 >= pair.size())
+            const bool has_yours = pair.size() > ours.size() + 1;  // some text follows the '='
+            if (!is_known || !has_yours)
                 return about("--field",
                              fmt::format("'{}' should be OURS=YOURS, where OURS is one of{}or an "
                                          "operation such as put, or an event such as leader",

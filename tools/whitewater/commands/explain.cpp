@@ -63,6 +63,8 @@ std::map<std::string, std::string> demos_by_id() {
         options.seed = scenario.value().setup.seed;
         const scenarios::RunResult result = scenarios::run(scenario.value(), options);
         if (result.findings.empty()) continue;
+        // The first ID is the earliest broken rule, and the second is the worst finding. If several
+        // demos have an ID, the first demo stays.
         for (const std::string& id : {first_hazard_in(result), result.findings.front().id})
             commands.emplace(id, fmt::format("whitewater run {} --seed {} --explain",
                                              shell_word(file.name), options.seed));
@@ -118,7 +120,7 @@ int explain_command(const std::vector<std::string>& words) {
         "a term such as seed, a name such as 'lost write', an ID, an exit code, an adapter "
         "such as @etcd, or one of its options. For a step such as crash, prints its syntax and "
         "examples. Without WORD, lists topics; a pipe gets all words, as with --all.\n",
-        false};
+        /*needs_file=*/false};
     boost::program_options::options_description options("options");
     options.add_options()("all", "list all words, one per line");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
@@ -132,6 +134,8 @@ int explain_command(const std::vector<std::string>& words) {
         return 0;
     }
 
+    // `files` has the arguments that aren't options. Joining them lets `explain lost write` work
+    // without quotes.
     const std::string word = fmt::format("{}", fmt::join(parsed.files, " "));
     std::vector<std::string> texts;
     for (const GlossaryEntry& entry : entries_for(word)) texts.push_back(paragraphs_of(entry));
@@ -139,6 +143,7 @@ int explain_command(const std::vector<std::string>& words) {
         const std::vector<std::string> similar = similar_words(word);
         std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
         if (similar.empty()) hint = "'whitewater explain --all' lists all words";
+        // A slash suggests a scenario such as @recipes/NAME, or a path, and not a typo.
         if (word.find('/') != std::string::npos)
             hint = word.starts_with('@')
                        ? "to read a scenario, use 'whitewater format NAME'"
@@ -146,6 +151,7 @@ int explain_command(const std::vector<std::string>& words) {
         return report_errors(
             {about("whitewater explain", fmt::format("unknown word '{}'; {}", word, hint))});
     }
+    // The width is 0 for a pipe or a file.
     const std::size_t columns =
         terminal_width() == 0 ? 80 : std::min<std::size_t>(terminal_width(), 80);
     print_lines(wrapped_lines(fmt::format("{}", fmt::join(texts, "\n")), columns, 0));

@@ -41,6 +41,8 @@ bool write_new_files(const init::TextPairs& files) {
         if (!folder.empty()) fs::create_directories(folder, error);
         if (error) print_unwritten("cannot create " + folder.string() + ": " + error.message());
         if (error || !write_file(name, text)) {
+            // Only whitewater.toml can have existed before, with --own-adapter. It comes last, so
+            // this never removes it.
             for (const std::string& path : written) fs::remove(path, error);
             return false;
         }
@@ -126,6 +128,7 @@ int init_command(const std::vector<std::string>& words) {
 
     const Result<init::NewProject> project = plan_for_options(parsed);
     if (!project) return report_errors(project.errors());
+    // Check all paths before writing any, so that a conflict leaves the project as it was.
     for (const init::TextPairs& paths : {project.value().files, project.value().links})
         for (const auto& file : paths) {
             if (file.first == scenarios::project_file) continue;  // the plan has checked it

@@ -80,6 +80,7 @@ int keep_command(const std::vector<std::string>& words) {
     if (!project) return report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
+    // The lock is on the folder, because writing whitewater.toml replaces that file.
     const int lock = ::open(project.value().path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
     ::flock(lock, LOCK_EX);
     const std::vector<Diagnostic> errors = keep_each(parsed);

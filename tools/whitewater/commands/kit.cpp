@@ -45,10 +45,12 @@ void print_reports(const std::string& results) {
 int search_for_kit(std::vector<std::string> words) {
     const auto end_of_options = std::find(words.begin(), words.end(), "--");
     const bool has_files = words.end() - end_of_options > 1;
+    // The kits write each value as --name=value. For a flag such as --swarm, only the key matters.
     std::map<std::string, std::string> options;
     for (auto word = words.begin(); word != end_of_options; ++word)
         if (const std::size_t equals = word->find('='); word->starts_with("--"))
             options[word->substr(2, equals - 2)] = word->substr(equals + 1);
+    // Neither `test` nor `explore` has --from, so it must not be passed on.
     const auto from = options.extract("from");
     if (from) std::erase(words, "--from=" + from.mapped());
 

@@ -50,7 +50,7 @@ int list_command(const std::vector<std::string>& words) {
         "Prints one line per scenario. Without FILE, lists those of @all. Name @recipes "
         "for short ones to copy, or @upstream for the bugs of libraries.\n" +
             std::string(about_names),
-        false};
+        /*needs_file=*/false};
     boost::program_options::options_description options("options");
     options.add_options()(
         "rafts", "list the libraries that --raft can name, their versions, and their adapters");

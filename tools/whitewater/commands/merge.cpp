@@ -43,6 +43,8 @@ void add_shards(const std::string& path, int depth, FoundShards& found) {
     const Result<std::vector<std::string>> entries = entries_of(path);
     if (!entries) return skip(entries.errors().front().message);
     if (depth == max_shard_depth) return;
+    // Collect these apart, so that a folder without any shard is reported once, and not file by
+    // file.
     FoundShards below;
     for (const std::string& entry : entries.value()) add_shards(entry, depth + 1, below);
     if (below.folders.empty()) return skip("no campaign.json was found in it");
@@ -56,6 +58,8 @@ Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths
     FoundShards found;
     for (const std::string& path : paths) {
         std::error_code ignored;
+        // A path that doesn't exist is an error. A broken link exists, and add_shards() only skips
+        // it.
         if (std::filesystem::symlink_status(path, ignored).type() ==
             std::filesystem::file_type::not_found)
             return about(path, "there is no such folder");
@@ -76,6 +80,8 @@ Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
+    // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
+    // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
     const SearchSource source(first.value(), current_shard, nullptr);
     PipelineOptions pipeline_options{.has_fixed_folder_names = true};
@@ -116,7 +122,8 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     if (!missing.empty())
         summary.note_early_end(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                                fmt::join(missing, ", "), count));
-    summary.list_causes(listed_causes(pipeline.find_causes([] { return false; }), summary));
+    const auto has_time_to_shrink = [] { return false; };
+    summary.list_causes(listed_causes(pipeline.find_causes(has_time_to_shrink), summary));
     Digest digest = summary.digest();
     if (!situations.is_empty()) digest.notes.push_back(situations.text());
     return pipeline.finish(digest, digest_options_in(parsed));

@@ -103,6 +103,8 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     if (!shrunk) return report_errors(shrunk.errors());
     if (has_base && found.value().folder.empty())
         return report_errors({about("--base", "needs the folder of a failure")});
+    // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
+    // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
     options.scenarios = {(debugs ? shrunk : found).value().scenario};
     if (!debugs && !parsed.has("original") && !found.value().folder.empty())
         errors = add_other_scenarios(FailureFolder(found.value().folder), options.setup,
@@ -111,6 +113,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     if (const auto error = adopt_options(parsed, found.value(), options))
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, options.scenarios)) return *code;
+    // choose_raft() has removed the scenarios that this Raft can't run.
     if (options.scenarios.empty()) return report_nothing_applicable(options);
     options.persistent_workers.reset();  // each run of a replay gets a fresh program
     if (debugs) return debug_failure(options, event);
@@ -120,6 +123,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
                                        options.scenarios.front(), options);
     if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     if (!errors.empty()) return report_errors(errors);
+    // For another Raft, replay() compares the two. With --base, the user has chosen the comparison.
     const bool is_other = !has_base && is_other_raft(found.value(), parsed, options);
     return replay(found.value(), shrunk.value(), options,
                   is_other ? ReplayedRaft::other : ReplayedRaft::of_failure);
@@ -136,6 +140,7 @@ int replay_as_parsed(Parsed parsed) {
     if (!errors.empty()) return report_errors(errors);
     // People copy a seed from the output of `test`, so use the project's Raft, as `test` did.
     if (seed) prefer_project(parsed);
+    // This must come before read_options_and_project(), which may open the project's Raft.
     if (parsed.has("base")) Guest::keep_versions_apart();
     RunCommandOptions options;
     errors = read_options_and_project(parsed, options);

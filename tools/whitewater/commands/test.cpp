@@ -110,6 +110,7 @@ int test_command(const std::vector<std::string>& words) {
         return report_errors({about("--out", "a test stays in the folder that --resume names")});
     Result<scenarios::Project> project = project_here();
     if (!project) return report_errors(project.errors());
+    // The project's file has its bare name only if it is in the working directory.
     const bool is_elsewhere = project.value().file != scenarios::project_file;
     if (is_elsewhere) enter_project(project.value(), parsed);
 
@@ -121,7 +122,8 @@ int test_command(const std::vector<std::string>& words) {
     const fs::path results = folder_of_results(parsed);
     CampaignFolder folder(is_elsewhere ? fs::current_path() / results : results,
                           CampaignFolder::Owner::test);
-    if (CampaignFolder(results).has_plan() || has_foreign_files(results))
+    const bool is_of_explore = CampaignFolder(results, CampaignFolder::Owner::explore).has_plan();
+    if (is_of_explore || has_foreign_files(results))
         return report_errors({about(folder.path(), "this folder is in use; name a new one")});
     if (const auto error = folder.lock()) return report_errors({*error});
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
