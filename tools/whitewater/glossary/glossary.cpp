@@ -116,6 +116,8 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
     return entry;
 }
 
+// Returns an entry for each ID of a finding. The IDs come from three places: the checks of Raft,
+// the table in ids.md, and the budgets.
 Glossary entries_of_findings() {
     Glossary entries;
     for (const auto& [id, text] : raft::described_ids())
@@ -145,6 +147,7 @@ void add_check_entries(Glossary& entries) {
         if (findings.size() == 1) entry.meaning = findings.front().meaning;
         if (const auto check = raft::check_named(name)) entry = entry_of_check(*check);
         for (const GlossaryEntry& finding : findings)
+            // A pattern such as "crash.*" is no word that a user could look up.
             if (!finding.word.ends_with('*')) entry.related.push_back(finding.word);
         entries.push_back(entry);
     }
@@ -169,6 +172,9 @@ void add_common_name_entries(Glossary& entries) {
     }
 }
 
+// Adds the verdicts and the exemptions of ids.md. A verdict gets two entries, so that users can
+// look up its exit code or its name. `cells` follows the header of each table, and always has as
+// many items.
 void add_verdicts_and_exemptions(Glossary& entries) {
     for (const auto& [codes, cells] : table_in(page_of_ids(), "|Code|Verdict|Meaning|")) {
         const std::string remedy = what_to_do(codes.at(0));
@@ -205,7 +211,8 @@ std::string with_tables_flattened(std::string_view markdown) {
 void add_adapter_entries(Glossary& entries) {
     const Result<std::vector<std::string>> names = shipped_libraries();
     for (const std::string& name : names ? names.value() : std::vector<std::string>{}) {
-        const auto file = read_file(installed_folder("guests") / name.substr(1) / "README.md");
+        const std::string folder = name.substr(1);  // "etcd" for "@etcd"
+        const auto file = read_file(installed_folder("guests") / folder / "README.md");
         if (!file) continue;
         const std::string_view readme = as_text(ByteView(file.value()));
         entries.push_back(
@@ -231,6 +238,7 @@ Glossary entries_of_terms(const Glossary& others) {
         for (const GlossaryEntry& other : others)
             if (other.kind == "a " + words.at(0) || other.kind == "an " + words[0])
                 entry.related.push_back(other.word);
+        // A row may name several words for one term, and each gets a copy of the entry.
         for (const std::string& word : words) terms.emplace_back(entry).word = word;
     }
     return terms;
@@ -259,6 +267,8 @@ std::string normalized_word(std::string word) {
 const Glossary& glossary() {
     static const Glossary whole = [] {
         Glossary entries = entries_of_findings();
+        // The order matters: the checks are derived from the findings alone, a common name replaces
+        // a check, and the terms refer to all other entries.
         add_check_entries(entries);
         add_common_name_entries(entries);
         add_verdicts_and_exemptions(entries);
@@ -279,12 +289,13 @@ Glossary entries_for(const std::string& word) {
     Glossary by_pattern;
     for (const GlossaryEntry& entry : glossary()) {
         const std::string form = normalized_word(entry.word);
-        const std::string stem = form.substr(0, form.size() - 1);
+        const std::string stem = form.substr(0, form.size() - 1);  // without a final 'y' or '*'
         const bool is_plural = wanted == form + "s" || wanted == form + "es" ||
                                (form.ends_with('y') && wanted == stem + "ies");
         if (form == wanted || is_plural || form == "budget." + wanted) exact.push_back(entry);
         if (form.ends_with('*') && wanted.starts_with(stem)) by_pattern.push_back(entry);
     }
+    // A pattern such as "crash.*" counts only for an ID that has no entry of its own.
     Glossary entries = exact.empty() ? by_pattern : exact;
     if (const std::string page = page_of_keyword(word); !page.empty())
         entries.push_back({.word = word, .kind = "a keyword", .page = page});
@@ -302,6 +313,7 @@ std::vector<std::string> similar_words(const std::string& word) {
     for (const GlossaryEntry& entry : glossary()) {
         const std::string form = normalized_word(entry.word);
         if (form.ends_with('*')) continue;  // a pattern for IDs, which nobody can type
+        // Users may leave out the check before the dot. A word without a dot stays whole.
         const std::string without_check = form.substr(form.find('.') + 1);
         const std::size_t distance = std::min(scenarios::edit_distance(wanted, form),
                                               scenarios::edit_distance(wanted, without_check));

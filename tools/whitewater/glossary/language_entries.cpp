@@ -41,16 +41,20 @@ std::string without_link_targets(std::string text) {
     return text;
 }
 
+// Returns the rows of language.md that describe syntax, which are those that begin with a backtick.
+// Returns none if the manual isn't installed.
 std::vector<SyntaxRow> read_syntax_rows() {
     const Result<Bytes> page = read_file(installed_folder("docs") / "language.md");
     std::vector<SyntaxRow> rows;
-    std::string table;
+    std::string table;  // the first cell of the current table's header; empty outside of a table
     for (std::string line : split_at_each(page ? as_text(page.value()) : "", '\n')) {
         if (!line.starts_with('|')) {
             table.clear();
         } else if (table.empty()) {
             table = line.substr(1, line.find('|', 1) - 1);
         } else if (line.starts_with("|`")) {
+            // Drop the closing bar, and split at the last one that is left, because the syntax may
+            // have an escaped bar of its own, as in `partition A \| B`.
             line.pop_back();
             const std::size_t border = line.rfind('|');
             std::string syntax = line.substr(1, border - 1);
@@ -117,6 +121,7 @@ std::vector<GlossaryEntry> entries_of_topics_and_recipes() {
         entries.push_back({.word = recipe.name, .kind = "a recipe", .page = page});
     }
     list += "\n'whitewater explain NAME' prints one, and 'whitewater run @recipes/NAME' runs it.\n";
+    // The word is singular, because entries_for() also finds it by its plural.
     entries.push_back({.word = "recipe", .kind = "a topic", .page = list});
     return entries;
 }
