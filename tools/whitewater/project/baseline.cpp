@@ -37,6 +37,7 @@ Result<Baseline> Baseline::parse(std::string_view text, const std::string& file)
         saved.runs_ = count_in(json.at("runs"));
         saved.measured_ = count_in(json.at("runs_with_budgets"));
         for (const auto& row : json.at("advice").items()) {
+            // No row can count more runs than there were. read_json() makes the exception an error.
             saved.rows_[row.key()] = count_in(row.value());
             if (const scenarios::Rate rate = saved.rate_of(row.key()); rate.runs > rate.total)
                 throw std::invalid_argument(fmt::format("{} is above {}", row.key(), rate.total));
@@ -55,12 +56,14 @@ void Baseline::add(const RunRecord& record) {
     for (std::size_t i = 0; i < record.counts.size(); ++i) {
         const scenarios::Budget& budget = scenarios::all_budgets()[i];
         const auto [needless, cases] = record.counts[i].cost;
-        if (needless * 100 <= cases * budget.percent) continue;
+        const bool is_within_budget = needless * 100 <= cases * budget.percent;
+        if (is_within_budget) continue;
         const std::string id = fmt::format("{}{}", budget_prefix, budget.name);
         rows.insert(id);
         if (needless * 2 > cases) rows.insert(id + std::string(far_over_budget_suffix));
     }
     ++runs_;
+    // Not every run has counts, so rate_of() divides the rows of budgets by `measured_`.
     if (!record.counts.empty()) ++measured_;
     for (const std::string& row : rows) {
         ++rows_[row];

@@ -61,8 +61,9 @@ std::vector<ListedFailure> ChangeSummary::list_excused() {
 
 // Returns the entry for failures that share an ID, and are all old or all unattributed. The example
 // is the most urgent failure, or else the one that is most likely new. An unattributed example is
-// saved, with a command that compares the versions for longer.
+// saved, with a command that compares the versions for longer. REQUIRES: `failures` isn't empty.
 ListedFailure ChangeSummary::entry_for(const Alike& failures) {
+    // The lowest rank wins. The score grows with the seeds with which only the change has failed.
     const auto rank = [](const SuspectedFailure* compared) {
         return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
     };
@@ -135,10 +136,14 @@ std::set<std::string> ChangeSummary::likely_harm() const {
     for (const auto& [key, compared] : triage_.failures()) {
         const auto& [failure, suspect] = compared;
         if (suspect.attribution != Attribution::unattributed) continue;
+        // If the base can't run the scenario at all, no comparison can clear the change.
         if (suspect.can_be_compared && !suspect.looks_new) continue;
+        // The entry serves only to name the failure as the summary does.
         ListedFailure entry{.finding = failure.finding};
         add_scenario_file(failure.run, entry);
         if (gravity_of(failure.finding) == "harm") harm.insert(id_or_files_of(entry));
+        // The failure's other findings are known only by their IDs, so use the gravity of their
+        // checks. An ID that belongs to no check of Raft, such as a crash, counts as harm.
         for (const std::string& id : ids_of(failure)) {
             const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
             const bool is_harm = !check || check_row(*check).gravity == raft::Gravity::harm;
@@ -171,6 +176,7 @@ void ChangeSummary::add_effects(Digest& digest) const {
     if (const std::set<std::string> harm = likely_harm(); !harm.empty())
         notes.push_back(
             fmt::format("warning: the change may have brought harm: {}", fmt::join(harm, ", ")));
+    // `in_place_of` is the base that the user has named, if an older commit had to replace it.
     if (!plan_.base.in_place_of.empty())
         notes.push_back(
             fmt::format("the base {} can't be built, so any commit since {} may have caused what "

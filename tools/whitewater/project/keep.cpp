@@ -108,6 +108,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                                      const KeepRequest& request) {
     const Result<KeptExample> example = scenarios::read_example(request.folder);
     if (!example) return example.errors();
+    // Such a property is code in the user's unit test, which `whitewater test` doesn't run.
     if (example.value().finding.id == scenarios::failed_property)
         return {about(request.folder, "only its test has the property that failed")};
     if (example.value().raft.empty() && !raft_of(project).is_empty())
@@ -131,14 +132,17 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                                       [&home](const auto& kept) { return kept.folder == home; });
     const bool is_known = earlier != kept_failures.value().end() && earlier->entry;
     const bool adds_entry = !is_known && !request.reason.empty();
+    // Prepare the entry before copying anything, so that a mistake leaves the project unchanged.
     const Result<std::string> text =
         adds_entry ? project_file_with_entry(project, home, request) : std::string();
     if (!text) return text.errors();
 
     if (holder == nullptr) {
+        // If `home` exists, the new example goes into it, as the folder 2, 3, and so on.
         const std::string folder = first_unused_path(home, home + "/");
         const Result<PortableFiles> files = portable_files(request.folder, project, folder);
         if (!files) return files.errors();
+        // A failed write has already printed why, and has made the exit code nonzero.
         if (!write_folder(folder, files.value())) return {};
         print_out("kept {} as {}\n", request.folder, folder);
     } else {

@@ -26,6 +26,7 @@ void KeptList::add(const KeptFailure& kept, const scenarios::KeptExample& exampl
     if (!entry.command.empty()) return;
     entry.command = "whitewater replay --explain " + shell_word(example.folder);
     entry.needs = scenarios::main_ingredient_phrases(trial.cause->needs);
+    // listed() reports such a failure as new, so show today's finding, and not the saved one.
     if (!kept.entry) entry.finding = trial.finding;
 }
 
@@ -41,7 +42,8 @@ void KeptList::apply_to(RunRecord& record) {
         const KeptFailure* owner =
             causes_.owner_of(failed, plan_.name_of_scenario(failed.run.scenario));
         if (owner != nullptr) {
-            CoveredRuns& covered = covered_.at(owner);
+            CoveredRuns& covered = covered_.at(owner);  // add() has put each owner there
+            // Several failures of this run may have the same owner, but the run counts once.
             if (owners.insert(owner).second) ++covered.entry.runs;
             covered.ids.merge(ids_of(failed));
             covered.scenarios.insert(failed.run.scenario);
@@ -52,6 +54,7 @@ void KeptList::apply_to(RunRecord& record) {
         else
             still_failing.push_back(failed);
     }
+    // The folder is named only if no failure is left, and then each owner has a [[known]] entry.
     if (!owners.empty())
         record.keep_only_failures(still_failing, "the known failure " + (*owners.begin())->folder);
 }
@@ -62,7 +65,7 @@ std::vector<ListedFailure> KeptList::listed() const {
     std::vector<ListedFailure> entries;
     for (const auto& [kept, covered] : covered_) {
         ListedFailure entry = covered.entry;
-        const bool still_fails = !entry.command.empty();
+        const bool still_fails = !entry.command.empty();  // add() sets a command only then
         if (!kept->entry && !still_fails) continue;
         if (!kept->entry) {
             entry.status = Status::is_new;
@@ -71,6 +74,7 @@ std::vector<ListedFailure> KeptList::listed() const {
             entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
         }
         add_other_ids_and_scenarios(covered.ids, covered.scenarios, plan_, entry);
+        // The reruns of a kept failure count as a scenario that is named after its folder.
         std::erase(entry.other_scenarios, kept->folder);
         entries.push_back(std::move(entry));
     }

@@ -75,9 +75,11 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
         Json verdict =
             with_only_fields(json, {"format", "version", "raft", "seed", "options", "raft_flags",
                                     "raft_options", "raft_defaults", "symptom"});
+        // Keep only the first finding, which is the failure that the folder is about.
         verdict["findings"].push_back(with_only_fields(
             json.at("findings").at(0),
             {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
+        // A project that names neither tests Whitewater's own Raft, which has no source to find.
         if (project.raft || project.command)
             verdict["raft_source"] = source_in_project(project, to);
         files[failure_files::verdict] = scenarios::readable_json(verdict);

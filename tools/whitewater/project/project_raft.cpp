@@ -58,14 +58,16 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     }
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
+    // `parsed` is a copy, so the caller can still tell what the user has typed.
     supply_option(parsed, "raft", source.file);
     supply_option(parsed, "raft-command", source.command);
     if (is_chosen_by_file) {
         supply_option(parsed, "raft-source", source.checkout);
         supply_option(parsed, "raft-version", source.version);
     }
-    const std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
-    return errors.empty() || !is_chosen_by_file ? errors : std::vector{in_file(project, errors[0])};
+    std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
+    if (errors.empty() || !is_chosen_by_file) return errors;
+    return {in_file(project, errors[0])};
 }
 
 void add_project_option(boost::program_options::options_description& options) {
@@ -95,6 +97,7 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
         if (auto errors = output_errors(inputs, {output}, Dash::is_standard_output);
             !errors.empty())
             return errors;
+    // The project's settings come first, so that those of the command line win.
     for (const ProjectValue& setting : project.value().settings)
         if (parsed.files.empty()) options.add_settings({setting.text});
     if (auto errors = read_options_over_project(project.value(), parsed, options); !errors.empty())
@@ -102,7 +105,7 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
     if (auto errors = open_raft_of(project.value(), parsed, options); !errors.empty())
         return errors;
     options.is_raft_of_project = uses_raft_of_project(parsed);
-    return mistakes_in(project.value(), {}, run_options(options).guest);
+    return mistakes_in(project.value(), /*kept=*/{}, run_options(options).guest);
 }
 
 }  // namespace whitewater::tools

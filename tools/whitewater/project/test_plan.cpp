@@ -79,11 +79,12 @@ class TestPlanner {
     void read_profile() {
         const std::string chosen = parsed_.has("profile") ? text_of(parsed_, "profile") : "default";
         std::map<std::string, Project::Profile> profiles = project_.profiles;
+        // This also adds an empty "default" to the copy if the file has none, so it can be chosen.
         const Project::Profile default_profile = profiles["default"];
         std::vector<std::string_view> names;
         for (const auto& [name, profile] : profiles) {
             names.push_back(name);
-            use(profile);
+            use(profile);  // only for its mistakes; the last call below replaces the values
         }
         if (!profiles.contains(chosen))
             errors_.push_back(
@@ -98,10 +99,13 @@ class TestPlanner {
         if (uses_raft_of_project(parsed_)) base_ = profile.base;
         base_ = given_or("base", base_);
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
+        // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
+        // would keep the profile's seeds, and not search fresh ones.
         if (parsed_.has("seeds") || parsed_.has("for"))
             profile = {given_or("seeds", {}), given_or("for", {}), profile.scenario_seeds};
         if (!profile.seeds && !profile.search)
             profile = {default_profile.seeds, default_profile.search, profile.scenario_seeds};
+        // If the command line names scenarios, there is no search, so --seeds is meant for them.
         if (!plan_.searches) profile.scenario_seeds = given_or("seeds", profile.scenario_seeds);
         use(profile);
     }
@@ -191,6 +195,7 @@ class TestPlanner {
             return errors_.push_back(base_.mistake("its value is empty"));
         if (!has_base()) return;
         const Guest* guest = plan_.options.guest.get();
+        // If the command line names the Raft, the project's `build` doesn't apply to its base.
         const Project change = uses_raft_of_project(parsed_) || guest == nullptr
                                    ? project_
                                    : project_for_raft(guest->source());
@@ -257,6 +262,7 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     plan.search.is_swarm = true;
     plan.search.scenarios = {{"the swarm", ""}};
     plan.search = plan_of(searching, {}, plan.search);
+    // Draw up the runs only to report their mistakes now. TestRuns relies on there being none.
     const Result<Runs> runs = Runs::of(plan.search, searching);
     return runs ? std::nullopt : std::optional(report_errors(runs.errors()));
 }

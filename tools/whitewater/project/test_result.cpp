@@ -38,6 +38,7 @@ std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns&
     const KeptList& kept = runs.stage().kept();
     const auto causes = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
     std::vector<ListedFailure> entries = listed_causes(causes, pipeline.summary());
+    // listed_causes() returns one entry for each cause, in the same order.
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const scenarios::FailedRun& example = *causes[i].example;
         std::vector<std::string>& notes = entries[i].notes;
@@ -101,6 +102,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
         if (failure.status == Status::found) failure.status = Status::is_new;
         if (!failure.sums_up_others()) ++counts[failure.status];
         if (!digest.next.empty() || failure.folder.empty()) continue;
+        // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
         if (failure.status == Status::is_new &&
             failure.finding.verdict != scenarios::Verdict::usage)
             digest.next =
@@ -161,6 +163,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     explain_known_words(plan, digest.failures);
     compare_advice(plan, runs.advice(), digest);
     if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
+    // This replaces the totals, so it must come before add_effects(), which appends to them.
     conclude_test(plan, digest);
     if (plan.options.base)
         ChangeSummary(plan, runs).add_effects(digest);

@@ -123,6 +123,7 @@ std::optional<int> TestRuns::run_all() {
 // Runs each example that `whitewater keep` has saved again. The run of one saved failure may also
 // show another, so no run is counted until all have been tried.
 void TestRuns::retry_kept() {
+    // Each item has the position of its kept failure among the scenarios of `plan_`.
     std::vector<std::tuple<std::size_t, const KeptExample*, scenarios::JudgedRun>> runs;
     const auto& is_interrupted = test_.options.is_interrupted;
     for (std::size_t i = 0; i < test_.kept.size() && !is_interrupted(); ++i) {
@@ -134,6 +135,7 @@ void TestRuns::retry_kept() {
             stage_.kept().add(kept, example, trial);
             for (const auto& rerun : trial.runs)
                 runs.emplace_back(first_kept_ + i, &example, rerun);
+            // The failure is back, and no [[known]] entry excuses it, so tell the user at once.
             if (trial.cause && !kept.entry)
                 pipeline_.announce(
                     {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding});
@@ -178,6 +180,7 @@ void TestRuns::run_scenarios() {
     std::vector<SeedRange> work;
     for (std::size_t i = 0; i < files.size(); ++i) {
         const Seeds own = own_seeds(files[i]);
+        // A `must violate` line holds only for its own seeds, so the profile can't replace them.
         const Seeds seeds = files[i].setup.must ? own : test_.scenario_seeds.value_or(own);
         work.push_back({i, seeds.first, seeds.last});
     }
@@ -187,9 +190,11 @@ void TestRuns::run_scenarios() {
         if (was_interrupted(answer.result)) return AfterRun::nothing;
         show_progress(fraction_of(run.scenario - first_file_, files.size()), scenario.source.file);
         excuse_expected(scenario, answer.result);
+        // Keep the failed steps of different scenarios apart, although they may have the same ID.
         for (FailedRun& failed : answer.failures)
             failed.pattern = within(scenario, failed.finding, failed.pattern);
         take(run, answer);
+        // One run with the expected violation is enough, so skip the scenario's other seeds.
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return AfterRun::scenario;
         if (scenario.setup.must && run.seed == work[run.scenario - first_file_].last)
@@ -201,6 +206,7 @@ void TestRuns::run_scenarios() {
     const ScenarioTask task{.options = run_options(test_.options),
                             .wants_ingredients = true,
                             .reach = SeparationScope::whole_run};
+    // The workers count only the files, but `plan_` has the search before them.
     const auto run_of = [this](RunId run) { return RunId{run.seed, first_file_ + run.scenario}; };
     const CampaignRequest request{
         .work = work,

@@ -36,9 +36,10 @@ scenarios::Exemption excuse_for(const FailedRun& failed, Attribution attribution
 // during these runs loses nothing.
 void TriageStage::count(RunRecord record) {
     pipeline_.label_failures(record);
+    // run_for_triage() needs the known failures, too, so it comes before apply_to() removes them.
     const scenarios::RunOfChange run = run_for_triage(record);
     kept_.apply_to(record);
-    if (triage_ == nullptr) return pipeline_.admit(std::move(record));
+    if (triage_ == nullptr) return pipeline_.admit(std::move(record));  // there is no base
 
     triage_->add(run, record.failures);
     HeldRun held{std::move(record)};
@@ -87,7 +88,7 @@ void TriageStage::pass_on(HeldRun& held) {
     if (held.is_counted) {
         for (const FailedRun& failed : new_failures) pipeline_.admit_further(failed);
     } else {
-        RunRecord record = held.record;
+        RunRecord record = held.record;  // a copy, because `held` keeps the unsettled failures
         for (const auto& excuse : excuses) record.result.exemptions.push_back(excuse);
         record.keep_only_failures(new_failures, "a failure that isn't new");
         pipeline_.admit(std::move(record));
@@ -109,6 +110,7 @@ void TriageStage::update_saved_suspects() {
         const FailedRun& failed = compared.failure;
         const auto saved = saved_suspects_.find(failed.finding.id);
         if (saved != saved_suspects_.end() && is_suspect(saved->second)) continue;
+        // A failure like this one has already proved new, and has its own folder.
         if (pipeline_.has_saved_one_like(failed)) continue;
         save_suspect(failed);
         pipeline_.announce(failed, "suspect: ");

@@ -30,6 +30,8 @@ const char* how_to_force_snapshots(const RaftDependency& library) {
            "entries in the log.";
 }
 
+// Returns what `init` tells the owner of a whole server, without any files. `library` has no name
+// if the server imports no Raft that we know. The caller may replace the first step.
 NewProject advice_for_go_server(const RaftDependency& library, const std::string& adapter) {
     NewProject project{
         .files = {},
@@ -59,11 +61,13 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
     const RaftDependency library = raft_imported_by(packages).value_or(RaftDependency{});
     const std::string program = folder_of_server(packages, library.name);
     const bool has_program = !program.empty() && fits_in_settings(program);
+    // The adapter goes into the server's own package. If there is none, or its path can't be quoted
+    // in whitewater.toml, the adapter gets a new program.
     const fs::path folder = has_program ? program : "whitewater/_adapter";
     const fs::path adapter = (folder / "whitewater.go").lexically_normal();
     NewProject project = advice_for_go_server(library, adapter);
 
-    TextPairs templates;
+    TextPairs templates;  // each file to write, and its source in guests/
     const bool has_adapter = has_any(source_text(adapter), {"whole.Main("});
     if (has_adapter)
         project.about = fmt::format(
@@ -88,6 +92,7 @@ Result<NewProject> project_for_go_server(const GoPackages& packages) {
     std::error_code none;
     if (!fs::exists("whitewater/.gitignore", none))
         project.files.emplace_back("whitewater/.gitignore", "/server\n");
+    // Without "./", Go would take the folder for an import path.
     const fs::path package = folder == "." ? folder : "." / folder;
     return with_settings(project, "server", {{"{package}", package}, {"{seeds}", "20"}});
 }

@@ -23,6 +23,8 @@ bool depends_on_crate(std::string manifest, const std::string& crate) {
     for (std::string_view line : lines_of(manifest)) {
         line = line.substr(0, line.find_first_of("#\r"));
         if (line.starts_with('[')) table = line;
+        // Cargo accepts a line such as raft="0.7" or raft={version="0.7"} in a list, or a table of
+        // its own, [dependencies.raft]. In such a table, `path` may follow `version`, so read on.
         const bool is_in_list = table == "[dependencies]" || table == "[workspace.dependencies]";
         const bool is_about_crate = (is_in_list && line.starts_with(crate + "=")) ||
                                     table == "[dependencies." + crate + "]";

@@ -109,6 +109,7 @@ GoPackages read_go_packages() {
         const std::string source = source_text(file);
         if (has_any(source, {"//go:build ignore", "// +build ignore"})) continue;
         const fs::path folder = file.parent_path().lexically_normal();
+        // The key is the import path, so that an import leads straight to its package.
         GoPackage& package =
             packages[folder == "." ? module_path : (module_path / folder).string()];
         package.folder = folder;

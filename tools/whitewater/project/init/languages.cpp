@@ -28,6 +28,8 @@ TextPairs pairs_in(const nlohmann::ordered_json& row, const char* key) {
     return pairs;
 }
 
+// Returns the languages of languages.json, in its order. For SkeletonKind::steps, the values under
+// a row's key "steps" replace the others.
 Result<std::vector<Language>> read_languages(SkeletonKind kind) {
     const std::string file = installed_folder("guests") / "skeletons/languages.json";
     const Result<Bytes> text = read_file(file);
@@ -65,15 +67,17 @@ const Language* language_of_project(const std::vector<Language>& languages) {
     const Language* best = nullptr;
     std::pair<bool, std::ptrdiff_t> highest{false, 0};
     for (const Language& language : languages) {
-        std::pair<bool, std::ptrdiff_t> score{false, 0};
+        bool has_marker = false;
+        std::ptrdiff_t sources = 0;
         std::error_code none;
         for (const std::string& marker : language.markers)
-            if (fs::exists(marker, none)) score.first = true;
+            if (fs::exists(marker, none)) has_marker = true;
         for (const std::string& ending : language.endings)
-            score.second += std::count_if(paths.begin(), paths.end(), [&](const auto& path) {
+            sources += std::count_if(paths.begin(), paths.end(), [&](const auto& path) {
                 return path.native().ends_with(ending);
             });
-        if (score <= highest) continue;
+        const std::pair score{has_marker, sources};
+        if (score <= highest) continue;  // the earlier language wins a tie
         highest = score;
         best = &language;
     }
@@ -89,11 +93,12 @@ std::string folder_of_lab() {
     for (const fs::path& path : paths_in_project()) {
         if (path.filename() != "raft.go") continue;
         const Result<Bytes> file = read_file(path, 1 << 20);
+        // Many Rafts have a raft.go, but only the lab's imports the course's package labrpc.
         if (!file || as_text(ByteView(file.value())).find("labrpc\"") == std::string_view::npos)
             continue;
         const fs::path name = path.parent_path().filename();
-        best = std::max(
-            best, {name == "raft" || name == "raft1", file.value().size(), path.parent_path()});
+        const bool has_name_of_course = name == "raft" || name == "raft1";
+        best = std::max(best, {has_name_of_course, file.value().size(), path.parent_path()});
     }
     return std::get<fs::path>(best).lexically_normal();
 }

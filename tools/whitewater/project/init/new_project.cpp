@@ -54,7 +54,9 @@ Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::st
     const Result<std::vector<std::string>> entries = entries_of(library.folder);
     if (!entries) return entries.errors();
     const std::string version = first_version_of(fork);
-    // Other modules may begin with the library's name, as hashicorp/raft-wal does.
+    // Other modules may begin with the library's name, as hashicorp/raft-wal does. So each change
+    // includes the next character. The last two set the version in go.mod, which by then has the
+    // fork's name, and in library.json.
     const TextPairs changes{{library.library + '/', fork + '/'},
                             {library.library + '"', fork + '"'},
                             {library.library + '.', fork + '.'},  // in go:linkname
@@ -65,6 +67,7 @@ Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::st
     for (const fs::path source : entries.value()) {
         const std::string ending = source.extension();
         if (ending != ".go" && ending != ".mod" && ending != ".sum" && ending != ".json") continue;
+        // go.sum stays as it is, because its checksums are those of the original modules.
         const auto text = changed_copy(source, ending == ".sum" ? TextPairs{} : changes);
         if (!text) return text.errors();
         files.emplace_back(folder / source.filename(), text.value());
@@ -72,6 +75,8 @@ Result<TextPairs> adapter_for_fork(const LibraryManifest& library, const std::st
     return files;
 }
 
+// Returns the project for a checkout of a library with a shipped adapter. That needs only
+// whitewater.toml, unless the checkout is a Go module that was renamed.
 Result<NewProject> project_for_checkout(const LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
@@ -88,7 +93,8 @@ Result<NewProject> project_for_checkout(const LibraryManifest& library) {
         library.preparation.empty() ? "" : fmt::format("build     = '{}'\n", library.preparation);
     std::string adapter = library.name;
     const std::string own = go_module();
-    if (library.builder.filename() == "whitewater-go" && own != library.library) {
+    const bool is_in_go = library.builder.filename() == "whitewater-go";
+    if (is_in_go && own != library.library) {
         if (own.empty()) return about("go.mod", "it has no line such as 'module example.com/raft'");
         adapter = own_adapter_folder;
         const Result<TextPairs> files = adapter_for_fork(library, own, adapter);
@@ -108,6 +114,8 @@ Result<NewProject> project_for_checkout(const LibraryManifest& library) {
           base.empty() ? commented_base_line : fmt::format("base  = \"{}\"", base)}});
 }
 
+// Returns a project with the skeleton of an adapter, which runs an example until the user connects
+// their own Raft.
 Result<NewProject> project_with_skeleton(const Language& language) {
     NewProject project{
         .files = {},
@@ -118,6 +126,8 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     if (!language.tests.empty())
         project.next_steps.insert(project.next_steps.begin() + 1, language.tests);
     TextPairs changes = language.changes;
+    // This change comes last, because the language's own changes may insert "{module}". Without a
+    // go.mod, that placeholder stays in the text, and the loop below reports it.
     if (const std::string own = go_module(); !own.empty()) changes.emplace_back("{module}", own);
     const fs::path folder = language.folder;
     for (const auto& [name, source] : language.files_to_copy) {
@@ -129,6 +139,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     std::string ignored;
     for (const std::string& name : language.built) ignored += "/" + name + "\n";
     for (const auto& [name, source] : language.links) {
+        // A link points into this machine's installation, so git must ignore it.
         project.links.emplace_back(folder / name, installed_folder("guests") / source);
         ignored += "/" + name + "\n";
     }
@@ -136,6 +147,8 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     return with_settings(project, language.name, {{"{seeds}", "100"}});
 }
 
+// Returns the project for a student's solution in `folder`, which is a result of folder_of_lab().
+// It needs no skeleton, because Whitewater has the lab's adapter.
 Result<NewProject> project_for_lab(const std::string& folder) {
     if (!fits_in_settings(folder))
         return about(folder,

@@ -49,6 +49,7 @@ std::vector<Diagnostic> add_copies(const fs::path& source, const fs::path& targe
         std::string text(as_text(ByteView(bytes.value())));
         if (name == "library.json") drop_command_of_kit(text);
         project.files.emplace_back(target / name, text);
+        // Only the text is copied, so `init` has to make a script executable again.
         if (text.starts_with("#!/")) project.programs.push_back(target / name);
         // Many crates ignore all lock files, but the adapter's pins its dependencies.
         if (name == "Cargo.lock")
@@ -71,6 +72,8 @@ Result<std::string> pointed_to_copy(const std::string& settings,
     return raft.mistake(fmt::format("write \"{}\" without escapes, and try again", raft.text));
 }
 
+// Returns a copy of the shipped adapter that `settings`, the text of whitewater.toml, names. The
+// last file is that text, changed to name the copy.
 Result<NewProject> project_with_copy(const std::string& settings) {
     const auto parsed = scenarios::parse_project(settings, scenarios::project_file);
     if (!parsed) return parsed.errors();
@@ -115,6 +118,7 @@ Result<NewProject> plan_own_adapter() {
                      "'whitewater list --rafts' names; go to the top of your project");
     Result<NewProject> project = plan_project("", SkeletonKind::usual);
     if (!project) return project;
+    // with_settings() has added whitewater.toml as the last file.
     const TextPairs& files = project.value().files;
     const bool has_copy = files.size() > 1;  // a renamed Go module always gets one
     return has_copy ? project : project_with_copy(files.back().second);

@@ -89,7 +89,9 @@ std::string text_before_move(const fs::path& path, const std::map<fs::path, std:
 void mark_changed_lines(const std::vector<std::string>& old_code, const fs::path& scratch,
                         ChangedFile& file) {
     write_filled_lines(old_code, scratch / "old");
+    // diff doesn't see the blank lines, so its line n is the line numbers[n - 1] of the source.
     const std::vector<std::uint64_t> numbers = write_filled_lines(file.code, scratch / "new");
+    // diff exits with 1 if the files differ, and with 2 after an error.
     const auto output = command_output_in(scratch, "{ diff -a -w -U0 old new; test $? -le 1; }");
     if (!output) throw std::system_error(std::make_error_code(std::errc::io_error), "diff");
     for (const std::string& line : split_at_each(*output, '\n')) {
@@ -97,6 +99,7 @@ void mark_changed_lines(const std::vector<std::string>& old_code, const fs::path
         std::size_t first = 0;
         std::size_t count = 1;
         if (std::sscanf(line.c_str(), "@@ %*s +%zu,%zu", &first, &count) < 1) continue;
+        // add_gap() needs a line on each side. A gap at either end of the file lies in no function.
         if (count == 0 && first > 0 && first < numbers.size())
             add_gap(numbers[first - 1], numbers[first], file);
         for (std::size_t i = 0; i < count; ++i) file.new_lines.insert(numbers.at(first - 1 + i));
@@ -156,7 +159,7 @@ std::vector<std::string> code_lines_of(std::string_view text) {
 // of its lines look new.
 std::vector<ChangedFile> changed_files(const BaseFiles& base, const BaseFiles& change,
                                        const fs::path& scratch) {
-    std::map<fs::path, std::string> removed;
+    std::map<fs::path, std::string> removed;  // the texts of the sources that only the base has
     for (const auto& [name, path] : files_of(base))
         if (!language_of_source(name).empty() && !fs::exists(change.top / name))
             removed[name] = content_of(path);

@@ -55,6 +55,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     const BaseFiles& sources = plan.base.sources->change;
     if (!project.build || !is_raft_of(project, tested.source()))
         return about(project.file, "whitewater.toml has no 'build' for this Raft");
+    // With such a path, the copy would build or run the original files, which don't count.
     if (names_absolute_path_in(sources.folder(), project))
         return about(project.file, "whitewater.toml has an absolute path");
     const std::string language = language_of_adapter(tested);
@@ -68,11 +69,12 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
                     quoted_script(project.build.text));
     const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
                                                     ProjectCopy::Purpose::coverage);
-    if (!copy->is_whole()) {
+    if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test
         print_err("building the change for coverage in {}\n", copy->folder().string());
         if (const BuildOutcome build = copy->build(); !build)
             return about(project.file, "the build for coverage has failed" + build.places_text());
     }
+    // The project's paths are relative to its file, so this makes them point into the copy.
     project.file = copy->folder() / scenarios::project_file;
     const Result<std::shared_ptr<Guest>> guest = open_raft_of(project, plan.options.terms);
     if (!guest) return guest.errors();

@@ -72,6 +72,7 @@ Result<ChangeCoverage> count_reached(const CountingBuild& build,
             return about("", "the test was interrupted");
         coverage.runs += trials.size();
         if (fs::is_empty(counters)) return about("", "no run has saved its counters");
+        // The counters add up over all steps, so this result replaces that of the step before.
         const Result<std::vector<CoveredFunction>> functions =
             read_coverage(build.adapter, counters);
         if (!functions) return functions.errors();
@@ -115,6 +116,7 @@ void add_to_digest(const ChangeCoverage& coverage, Digest& digest) {
     std::string subject = "no run";
     if (coverage.lacks_crashes) subject += " without a crash";
     if (coverage.runs < digest.runs) subject += fmt::format(" in a sample of {}", coverage.runs);
+    // This gives "of 5 changed functions, no run reached 2, or some changed lines in 1".
     std::vector<std::string> parts;
     if (coverage.uncalled() > 0) parts.push_back(std::to_string(coverage.uncalled()));
     if (const std::size_t partly = coverage.unreached.size() - coverage.uncalled(); partly > 0)
