@@ -32,6 +32,7 @@ bool is_history_without_operations(std::string_view text,
         if (!is_comment) content += line;
     }
     std::erase_if(content, [](char character) { return is_blank_text({&character, 1}); });
+    // `content` is empty if the file has only comments, because a blank file has returned above.
     return content.empty() || content == "[]" || content == "()" || content == "null";
 }
 
@@ -55,6 +56,7 @@ std::optional<linearizability::Log> empty_history_named(const std::string& file)
         log.format = Format::jepsen_json;
     else if (has_extension(file, ".txt"))
         log.format = Format::etcd;
+    // JSON lines are the default format of a Log, so they need no assignment.
     else if (!has_extension(file, ".jsonl") && !has_extension(file, ".ndjson"))
         return std::nullopt;
     return log;

@@ -149,6 +149,7 @@ void add_rounding(const Log& log, TimeDefects& defects) {
         return;
     }
     const TimeSpread spread = time_spread_of(log);
+    // The clock is coarse if most operations seem to take no time.
     const bool is_coarse = spread.operations > 1 && 2 * spread.instantaneous > spread.operations;
     const std::string count = fmt::format("{} of {} operations end when they start",
                                           spread.instantaneous, spread.operations);
@@ -188,12 +189,13 @@ std::string zone_of(std::string_view date) {
     return zone;
 }
 
-// Returns a note if two clients whose dates have no zone begin a whole number of hours apart, and
-// the first has ended by then. Each may have written its local time. Otherwise, returns "".
+// Returns a note if two clients whose dates have no zone begin a multiple of half an hour apart,
+// and the first has ended by then. Each may have written its local time. Otherwise, returns "".
+// REQUIRES: the log has an operation, and its times are dates, which count microseconds.
 std::string local_times_note(const Log& log) {
     constexpr std::int64_t minute = 60'000'000;
-    constexpr std::int64_t half_hour = 30 * minute;  // some zones differ by that
-    constexpr std::int64_t widest_offset = 53 * half_hour;
+    constexpr std::int64_t half_hour = 30 * minute;         // some zones differ by that
+    constexpr std::int64_t widest_offset = 53 * half_hour;  // zones are at most 26 hours apart
     const Logged& first = log.operations.front();
     std::int64_t latest_before = first.call_time;
     std::map<std::uint32_t, std::size_t> counts;  // by client
@@ -201,6 +203,7 @@ std::string local_times_note(const Log& log) {
         const bool is_new_client = ++counts[operation.process] == 1;
         const std::int64_t offset = operation.call_time - first.call_time;
         const bool follows_pause = operation.call_time - latest_before > half_hour / 2;
+        // The clients may really have begun up to a minute apart, in either order.
         const bool is_offset_of_zone = (offset + minute) % half_hour < 2 * minute;
         if (is_new_client && follows_pause && is_offset_of_zone && offset < widest_offset)
             return fmt::format(
@@ -220,6 +223,7 @@ std::string zones_note(const Log& log) {
         if (time.is_date()) examples.try_emplace(zone_of(time.text), time);
     });
     if (examples.empty()) return "";
+    // A date without a zone has the key "", which sorts first. So only `first_zone` can be empty.
     const auto& [first_zone, first_time] = *examples.begin();
     const LoggedTime& other_time = examples.rbegin()->second;
     if (examples.size() == 1) return first_zone.empty() ? local_times_note(log) : "";
