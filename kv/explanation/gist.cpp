@@ -81,6 +81,7 @@ std::string summary_of_read(const Step& step, const sim::Trace& trace) {
 // an empty string if the step has no such claim.
 std::string summary_of_storing(const Step& step) {
     if (const auto* claim = wrong_claim_in<UnsyncedAckClaim>(step)) return words_of(Claim{*claim});
+    // If the server restarted with the right term, then it has forgotten its vote.
     if (const auto* claim = wrong_claim_in<ForgottenStateClaim>(step))
         return fmt::format("{} restarted without {}term {}, although its disk had held that.",
                            name_of(claim->node),
@@ -136,6 +137,7 @@ std::string rule_sentence(raft::Check check) {
 bool is_said_before_the_story(const Claim& claim, const Explanation& explanation,
                               const sim::Trace& trace) {
     if (const auto* violation = std::get_if<ViolationClaim>(&claim)) {
+        // The run's first finding is the harm, with which a report begins.
         const bool is_loss =
             !trace.findings.empty() && trace.findings.front().name == violation->check;
         return is_loss ||
@@ -144,11 +146,13 @@ bool is_said_before_the_story(const Claim& claim, const Explanation& explanation
     // `Step "isolate n1": 3 messages were lost` helps, but `Step "wait 1s": n2 became leader`
     // doesn't.
     if (const auto* step = std::get_if<ScenarioStepClaim>(&claim))
+        // So only the steps that act on the cluster stay: `fault`, `request`, and `operation`.
         return step->kind < StepKind::fault || step->kind > StepKind::operation;
     if (const auto* event = std::get_if<EventClaim>(&claim)) {
         const sim::Record& record = event->record;
         if (record.cause == 0) return false;
         const std::optional<StepKind> step = step_kind(trace.records[record.cause - 1]);
+        // A call or a request that a step has caused only repeats that step's text.
         return (has_kind(record, TraceKind::invoke) && step == StepKind::operation) ||
                (has_kind(record, TraceKind::requested) && step == StepKind::request);
     }
@@ -231,10 +235,11 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
             cited.insert(cited.end(), sentence.events.begin(), sentence.events.end());
     }
     // If the cluster stalled and nobody is blamed, `cause` is only the last event, and shows
-    // nothing.
+    // nothing. But a safety failure whose sentences cite more than one event does have evidence.
     const bool has_stopped = trace.findings.front().verdict == "safety" && cited.size() > 1;
     if (essential.size() == 1 && explanation.gist.empty() && !has_stopped) return {};
     if (cited.size() < max_cited_events) cited.push_back(arrival_before(cause, trace));
+    // arrival_before() returns 0 if the cause is no reaction to a message.
     std::erase(cited, 0);
     if (const sim::TraceFinding* divergence = divergence_at(cause, trace)) {
         for (const sim::Seq seq : divergence->events)
@@ -257,6 +262,7 @@ std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Tr
     std::stable_sort(cited.begin(), cited.end(),
                      [&](sim::Seq a, sim::Seq b) { return rank(a) < rank(b); });
     cited.insert(cited.begin(), essential.begin(), essential.end());
+    // last_restore() may have returned 0, too.
     std::erase(cited, 0);
     std::vector<sim::Seq> evidence;
     for (const sim::Seq seq : cited)

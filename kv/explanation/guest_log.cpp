@@ -36,7 +36,7 @@ bool may_have_lines(const Record& event) {
 std::string GuestLog::most_frequent_warning() const {
     constexpr std::size_t repetitions = 3;
     std::map<std::pair<NodeId, std::string>, std::size_t> counts;
-    std::size_t highest_count = repetitions - 1;
+    std::size_t highest_count = repetitions - 1;  // a line must beat this count to be quoted
     std::string complaint;
     for (const Record& event : trace_.records) {
         if (event.time.us < trace_.records.back().time.us / 2 || !may_have_lines(event)) continue;
@@ -58,6 +58,8 @@ std::string GuestLog::most_frequent_warning() const {
 // returned only once, so that an explanation doesn't repeat them.
 std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     const Record& event = trace_.records[seq - 1];
+    // A cause on another node or at an earlier time, such as the call that set a timer, is not part
+    // of this call. Then the event is itself the input.
     const bool has_input = event.cause != 0 && trace_.records[event.cause - 1].node == event.node &&
                            trace_.records[event.cause - 1].time == event.time;
     const Seq input = has_input ? event.cause : seq;
@@ -65,6 +67,7 @@ std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
     if (!taken_.insert(input).second) return lines;
     for (Seq position = input; position <= trace_.records.size(); ++position) {
         const Record& record = trace_.records[position - 1];
+        // All events of one call have the same simulated time.
         if (record.time != event.time) break;
         const bool is_of_call =
             record.node == event.node && (position == input || record.cause == input);

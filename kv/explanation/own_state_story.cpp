@@ -40,6 +40,7 @@ class OwnStateStory {
     // it takes the last few events before the evidence begins, and the first and last few from
     // there to its end. Crashes of other servers must not crowd out those of the servers in
     // question.
+    // REQUIRES: `evidence` isn't empty.
     std::set<Seq> with_context(std::set<Seq> evidence) const {
         const Seq first = *evidence.begin();
         // The events by their topic, and by whether they concern a server in question.
@@ -47,13 +48,15 @@ class OwnStateStory {
         for (Seq seq = 1; seq < *evidence.rbegin(); ++seq)
             if (const auto topic = topic_of(trace_.event(seq)))
                 topics[{*topic, *topic != Topic::write && is_involved(seq)}].push_back(seq);
-        for (const auto& [topic, events] : topics) {
-            const bool is_major =
-                topic.first < Topic::request || topic == std::pair(Topic::request, true);
+        for (const auto& [group, events] : topics) {
+            const auto [topic, concerns_involved] = group;
+            const bool is_major = topic == Topic::lifecycle || topic == Topic::fault ||
+                                  (topic == Topic::request && concerns_involved);
             const std::ptrdiff_t per_place = is_major ? 4 : 2;
             const auto middle = std::lower_bound(events.begin(), events.end(), first);
             const std::ptrdiff_t after = std::min(per_place, events.end() - middle);
-            evidence.insert(middle - std::min(per_place, middle - events.begin()), middle + after);
+            const std::ptrdiff_t before = std::min(per_place, middle - events.begin());
+            evidence.insert(middle - before, middle + after);
             evidence.insert(events.end() - after, events.end());
         }
         return evidence;
@@ -69,6 +72,7 @@ class OwnStateStory {
     // Snapshots and stalled threads count only on the servers in question.
     std::optional<Topic> topic_of(const Record& event) const {
         using enum TraceKind;
+        // A boot's `a` counts the server's starts, so only restarts are context.
         if (of_kind(Kind::crash, Kind::pause, Kind::resume)(event) ||
             (event.kind == Kind::boot && event.a > 1))
             return Topic::lifecycle;
@@ -111,6 +115,7 @@ class OwnStateStory {
             return node + " became leader" +
                    (event.term == 0 ? "." : fmt::format(" of term {}.", event.term));
         if (event.kind == Kind::boot) return node + " restarted.";
+        // For a failed sync, the path is in the text of its cause, the call that began the sync.
         if (event.kind == Kind::file_error)
             return fmt::format("{}'s {} '{}' failed.", node, file_call_noun(event),
                                is_file_sync(event) ? trace_.text(event.cause) : text);
@@ -177,9 +182,12 @@ Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violat
         if (seq != 0 && seq != violation.event) failure.events.push_back(seq);
     if (!trace.is(violation.event, TraceKind::observed) || violation.id.ends_with(".differs"))
         return failure;
+    // An observation's text begins with the name of its sequence.
     const auto sequence = [&](Seq seq) {
         return trace.text(seq).substr(0, trace.text(seq).find(' '));
     };
+    // An observation's `a` is its position. The missed one follows the earlier observation that the
+    // violation cites or, without one, is the position at which the subscriber began.
     const std::uint64_t missed_position =
         failure.events.size() > 1
             ? trace.event(failure.events[1]).a + 1
@@ -236,8 +244,10 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
         failures.push_back(
             {words_of(Claim{VerdictClaim{trace.last(), trace.verdict()}}), {trace.last()}});
     if (failures.empty()) return {};
-    for (Sentence& failure : failures) failure.abridged = "";  // these are the loss
+    // A report states the failure above its story, so the abridged story doesn't repeat it.
+    for (Sentence& failure : failures) failure.abridged = "";
     Explanation story = OwnStateStory(trace).leading_to(failures.front());
+    // With both a violation and a wrong answer, only the violation gets its context.
     if (failures.size() > 1) story.sentences.push_back(failures.back());
     std::stable_sort(story.sentences.begin(), story.sentences.end(),
                      [](const auto& a, const auto& b) { return a.events[0] < b.events[0]; });

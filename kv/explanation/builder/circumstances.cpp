@@ -76,11 +76,14 @@ EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq) {
 std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action) {
     const Record& event = trace.event(action);
     if (!trace.servers().contains(event.node) || action == 0) return {};
+    // A timer's `cause` is the call that set the timer, so a timer counts as its own input.
     const bool has_input = event.cause != 0 && event.kind != Kind::timer_fired &&
                            trace.event(event.cause).node == event.node;
     const Seq input = has_input ? event.cause : action;
     if (trace.event(input).kind == Kind::boot || !trace.server(event.node, input).is_up) return {};
     std::vector<Claim> claims = trigger_of(trace, action);
+    // An acknowledgment or a vote that waited for the disk has no message as its trigger. Cite the
+    // request that it answers instead.
     const Seq request = claims.empty() ? request_before(trace, event) : 0;
     if (request != 0)
         claims.emplace_back(
@@ -108,9 +111,9 @@ std::vector<Claim> trigger_of(TraceIndex& trace, Seq action) {
                        message.peer,
                        static_cast<MessageKind>(message.label),
                        Term{message.term},
-                       message.time - trace.event(message.msg).time,
-                       0,
-                       0};
+                       message.time - trace.event(message.msg).time};
+    // Look at what else arrived while the message was in flight. `msg` is a message's `send` event,
+    // which its copies share. Going backward finds the earliest copy and the latest overtaker.
     for (Seq seq = message.seq - 1; seq > message.msg; --seq) {
         const Record& earlier = trace.event(seq);
         if (earlier.kind != Kind::deliver || earlier.node != message.node) continue;
@@ -174,12 +177,15 @@ std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim:
     for (Seq earlier = 1; earlier < seq; ++earlier) {
         const Record& arrival = trace.event(earlier);
         if (arrival.node != action.node) continue;
+        // If the action serves a client's read, note how long that read had waited.
         if (is_arrival(arrival, MessageKind::request) && arrival.op == action.op)
             claim.read_age = action.time - arrival.time;
         if (!is_arrival(arrival, MessageKind::append_entries_reply)) continue;
         const auto outcome = trace.details(arrival.msg).find(TraceDetail::outcome);
         const auto fetch_term = last_term_of_fetch(arrival, trace.details(arrival.msg));
         if (!outcome && !fetch_term) return std::nullopt;
+        // A fetch says neither yes nor no. It names the follower's last entry, at index `a`, and
+        // acknowledges that entry only if the leader has it, too.
         const bool is_accepted =
             fetch_term ? view.term_at(Index{arrival.a}) == Term{*fetch_term}
                        : outcome == static_cast<std::uint64_t>(MessageOutcome::accepted);
@@ -216,8 +222,11 @@ std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election) {
         const Seq request = trace.previous(voter, vote, [&](const Record& event) {
             return is_of_election(event) && is_arrival(event, MessageKind::request_vote);
         });
+        // For a server that never voted for the winner, `vote` is 0, and so is `request`.
         if (request == 0 || vote > election) continue;
+        // Take the candidate's log from the moment at which it sent the request.
         const EntryId offered = last_entry(trace, won.node, trace.event(request).msg);
+        // The last three fields are left for add_last_contact() to fill in.
         votes.push_back({vote, request, voter, won.node, Term{won.term},
                          last_entry(trace, voter, request), offered,
                          snapshot_index_at(trace, voter, request), 0, nobody, Duration{}});

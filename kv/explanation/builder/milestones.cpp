@@ -55,11 +55,13 @@ class Milestones {
         if (is_progress_of_a_step(event)) return Milestone::of_step;
         if (trace_.begins<Wipe>(event.seq) || trace_.begins<DiskRestore>(event.seq))
             return Milestone::of_step;
+        // is_lifecycle_event() needs `crashed_` to tell a restart from a server's first start.
         if (event.kind == Kind::crash && !is_refused_start(event.cause))
             crashed_.insert(event.node);
         if (is_lifecycle_event(event))
             return trace_.step_behind(event.seq) != 0 ? Milestone::of_step : Milestone::lifecycle;
         if (trace_.is_election(event.seq)) return Milestone::election;
+        // Only the first failed sync of each server is mentioned.
         if (event.kind == Kind::sync_failed && failed_.insert(event.node).second)
             return Milestone::failed_sync;
         if (is(TraceKind::snapshot_taken) && trace_.step_behind(event.seq) != 0)

@@ -44,9 +44,12 @@ std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq h
     if (!fate) return std::nullopt;
     TrafficClaim claim{fault, fault, *fate, 0, {}, {}};
     const auto ends = [&](const Record& event) {
+        // In both events, `a` is the fault's number.
         return event.kind == Kind::fault_off && event.a == begin.a;
     };
     while (claim.end < horizon && !ends(trace.event(claim.end))) ++claim.end;
+    // A delayed message may arrive after the fault has ended, so this reads on to the end of the
+    // trace. A loss counts by when it happened, but a delay or a copy by when the message was sent.
     for (Seq seq = fault; seq <= trace.last(); ++seq) {
         const Record& event = trace.event(seq);
         if (!shows(*fate, event)) continue;
@@ -79,6 +82,7 @@ class Story {
             pending_steps_.push_back(
                 {step, StepKind{trace_.event(step).label}, std::string(trace_.text(step))});
             if (!acts_on_cluster(step)) continue;
+            // The previous action can get no more effects, so it needs its own sentence now.
             tell_open_action();
             last_acting_step_ = step;
         }
@@ -112,6 +116,8 @@ class Story {
         for (; next_ < events_.size() && seq_of(events_[next_]) < end; ++next_) {
             Step& event = events_[next_];
             const bool is_effect = last_acting_step_ != 0 && is_effect_of(last_acting_step_, event);
+            // The action must be told before an unrelated event. The closing step always needs its
+            // own sentence, because tell() doesn't quote it.
             if (!is_effect || trace_.is(last_acting_step_, StepKind::closing)) tell_open_action();
             if (is_effect && has_sentence(last_acting_step_) && continues_last_sentence(event)) {
                 std::vector<Claim>& claims = sentences_.back().claims;
@@ -169,10 +175,11 @@ class Story {
                                 sim::row_of(event).course != FaultRow::Course::repairs;
             if (const auto traffic = begins ? traffic_of(trace_, seq, horizon_) : std::nullopt)
                 return {*traffic};
-            const bool has_sentence = event.kind == Kind::fault_off || (begins && claims.empty()) ||
+            // If the step begins several faults, the first stands for all of them.
+            const bool is_mentioned = event.kind == Kind::fault_off || (begins && claims.empty()) ||
                                       trace_.is(seq, TraceKind::invoke) ||
                                       trace_.is(seq, TraceKind::requested);
-            if (has_sentence) claims.emplace_back(trace_.claim_about(seq));
+            if (is_mentioned) claims.emplace_back(trace_.claim_about(seq));
         }
         return claims;
     }
@@ -231,6 +238,7 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
                                        [&](Seq step) { return trace.is(step, StepKind::chaos); });
     if (scenario.size() > max_scenario_steps) return explanation;
     Steps events;
+    // Sentences must not merge across a scenario's step, because Story puts that step between them.
     events.separate_at(scenario);
     for (Step& step : explanation)
         if (!repeats_the_scenario(trace, step, horizon))

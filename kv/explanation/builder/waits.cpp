@@ -46,8 +46,10 @@ class Requests {
             note(kind, event.node, Answer::Fate::silent, 0);
         if (event.kind == Kind::drop && event.node == sender_ &&
             !reached_.contains({kind, event.peer}))
-            note(kind, event.peer, Answer::Fate::lost, event.b);
+            note(kind, event.peer, Answer::Fate::lost, /*reason=*/event.b);
         if (event.kind == Kind::deliver && event.node == sender_) follow_reply(event);
+        // The label of an `ignored` event is the reason. Its cause is the arrival, which has the
+        // message's kind.
         if (trace_.is(event.seq, TraceKind::ignored) && event.peer == sender_ && event.cause != 0)
             note(static_cast<MessageKind>(trace_.event(event.cause).label), event.node,
                  Answer::Fate::ignored, event.label);
@@ -116,6 +118,8 @@ void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) 
     for (const WaitClaim::Requests& requests : wait.requests) {
         for (const Answer& answer : requests.answers) {
             const raft::Index follower_last = trace.server(answer.peer, trace.last()).last;
+            // The outcomes after `refused` are `granted` and `answered`. So a stuck follower has
+            // replied, and both messages below exist.
             const bool is_stuck =
                 answer.fate == Answer::Fate::refused ||
                 (answer.fate > Answer::Fate::refused && follower_last < leader_last);
@@ -163,6 +167,7 @@ void add_waits(TraceIndex& trace, Steps& steps) {
         if (replies && view.committed < view.last)
             steps.add(Step::Importance::essential, {wait, *replies});
     }
+    // Only a call that was already open at `since` has waited long enough to show the stall.
     const auto open_call =
         std::find_if(trace.calls().begin(), trace.calls().end(),
                      [&](const Call& call) { return call.result == 0 && call.invoke <= since; });

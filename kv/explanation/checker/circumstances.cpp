@@ -65,6 +65,7 @@ bool ClaimChecker::holds(const KnowledgeClaim& claim) const {
     const auto says = [&](Field field, std::uint64_t value) {
         return fact(claim.node, field, claim.at) == value;
     };
+    // last_of() looks for either of two kinds, and only one is needed here.
     const Record* configured =
         last_of(claim.node, claim.at, TraceKind::configured, TraceKind::configured);
     const std::string members =
@@ -87,7 +88,7 @@ bool ClaimChecker::holds(const MessageClaim& claim) const {
         event(claim.seq) != nullptr && sent.kind == Kind::send &&
         holds(EventClaim{sent, claim.text, request_of(sent.op)}) &&
         std::equal(details.begin(), details.end(), claim.details.begin(), claim.details.end());
-    Seq crash = 0;
+    Seq crash = 0;   // the sender's first crash between the sending and the action
     Seq latest = 0;  // the last message that fits `claim.use`
     for (const Record& record : trace_.records) {
         const bool is_before = record.seq <= claim.seq;
@@ -102,6 +103,7 @@ bool ClaimChecker::holds(const MessageClaim& claim) const {
                                     ? is_sent_on_link
                                     : is_delivered_on_link && is_before;
         if (!is_on_link || record.label != sent.label) continue;
+        // `is_in_trace` guards the dereference: it is false if the action's event doesn't exist.
         if (claim.use != MessageClaim::Use::trigger ||
             (is_in_trace && event(claim.seq)->cause == record.seq))
             latest = record.msg;
@@ -129,6 +131,8 @@ bool ClaimChecker::holds(const VoteClaim& claim) const {
     const bool is_contact_right = last_contact != nullptr && last_contact->seq == claim.heard &&
                                   last_contact->peer == claim.heard_from &&
                                   request->time - last_contact->time == claim.since_heard;
+    // The voter's log is taken at the request's arrival, and the candidate's at its sending, which
+    // is the event `request->msg`.
     return (claim.heard == 0 || is_contact_right) &&
            last_entry(claim.voter, claim.request) == claim.voter_last &&
            last_entry(claim.candidate, request->msg) == claim.candidate_last &&
@@ -147,6 +151,8 @@ bool ClaimChecker::holds(const RepliesClaim& claim) const {
     const std::vector<std::uint64_t> terms = log(claim.leader, claim.seq);
     const auto accepts = [&](const Record& reply) {
         const sim::Details details = trace_.details_of(reply.msg);
+        // A fetch names the follower's last entry, at index `a`, and counts only if the leader has
+        // that entry, too. `terms[0]` is the term of entry 1.
         if (const auto term = last_term_of_fetch(reply, details))
             return reply.a == 0 || (reply.a <= terms.size() && terms[reply.a - 1] == *term);
         return details.find(TraceDetail::outcome) ==

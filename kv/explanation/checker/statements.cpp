@@ -38,8 +38,9 @@ bool confirms(const sim::Trace& trace, const EventCount& counted) {
     }
     if (counted.until > trace.records.size() || end - begin != counted.span) return false;
     if (count != counted.count || peers != counted.peers) return false;
-    return !counted.is_majority || configuration_at(trace, counted.until)
-                                       .is_met_by(peers | NodeSet::of(counted.pattern.node));
+    if (!counted.is_majority) return true;
+    const NodeSet supporters = peers | NodeSet::of(counted.pattern.node);
+    return configuration_at(trace, counted.until).is_met_by(supporters);
 }
 
 bool confirms(const sim::Trace& trace, const ExitMessage& words) {

@@ -29,6 +29,7 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
         const bool is_own = event.node == claim.node && event.peer == peer;
         if (event.seq > claim.since && is_own && event.kind == Kind::send && label == kind)
             ++answer.sent;
+        // Events before the first counted request can only be about earlier requests.
         if (answer.sent == 0) continue;
         const auto set_outcome = [&](Answer::Fate fate, std::uint64_t reason) {
             answer.fate = fate;
@@ -48,6 +49,8 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
             set_outcome(Answer::Fate::lost, event.b);
         const bool is_ignored = has_kind(event, TraceKind::ignored) && event.node == peer &&
                                 event.peer == claim.node && event.cause != 0;
+        // The cause is the arrival, whose label is the message's kind. The label of the `ignored`
+        // event itself is the reason.
         if (is_ignored && trace.records[event.cause - 1].label == static_cast<std::uint8_t>(kind))
             set_outcome(Answer::Fate::ignored, event.label);
     }
@@ -65,8 +68,11 @@ bool ClaimChecker::holds(const TrafficClaim& claim) const {
         return false;
     std::vector<const Record*> affected;
     for (const Record& record : trace_.records) {
+        // In both events, `a` is the fault's number.
         if (record.kind == Kind::fault_off && record.a == fault->a && record.seq < claim.end)
             return false;
+        // A loss counts by when it happened, but a delay or a copy by when the message was sent.
+        // shows() is false for an event without a message, so it must come before the dereference.
         const sim::Seq when = record.kind == Kind::drop ? record.seq : record.msg;
         if (shows(claim.fate, record) && when >= claim.seq && when <= claim.end &&
             is_on_links(trace_.details_of(claim.seq), *event(record.msg)))
@@ -76,6 +82,7 @@ bool ClaimChecker::holds(const TrafficClaim& claim) const {
         return claim.fate == TrafficClaim::Fate::late ? record->time - event(record->msg)->time
                                                       : Duration{};
     };
+    // Unless the fault delays, all durations are 0, and max_element() returns the first message.
     const auto slowest =
         std::max_element(affected.begin(), affected.end(),
                          [&](const Record* a, const Record* b) { return took(a) < took(b); });
@@ -94,6 +101,8 @@ bool ClaimChecker::holds(const WaitClaim& claim) const {
     for (const Record& record : trace_.records)
         if (record.seq > claim.since && record.kind == Kind::send && record.node == claim.node)
             receivers[record.label].insert(record.peer);
+    // The lists are compared as a whole, so this one needs the claim's order: by kind, then by
+    // peer.
     std::vector<WaitClaim::Requests> requests_by_kind;
     for (int number = 0; number < raft::message_kind_count; ++number) {
         WaitClaim::Requests requests{static_cast<MessageKind>(number), {}};

@@ -53,7 +53,7 @@ std::string confirmations(const RepliesClaim& claim) {
     if (!claim.silent.is_empty())
         text += fmt::format("{} had received no acknowledgment of an append from {} in term {}. ",
                             leader, list_of(claim.silent), claim.term.value);
-    if (!text.empty()) text.pop_back();
+    if (!text.empty()) text.pop_back();  // the space after the last sentence
     return text;
 }
 
@@ -98,6 +98,7 @@ std::string sentence(const VoteClaim& claim) {
     text += is_compacted ? ", which was also the end of its snapshot." : ".";
     if (claim.is_wrong())
         text += " A voter must refuse a candidate whose log is less up to date than its own.";
+    // `heard` is the last arrival from another leader. It is 0 unless add_last_contact() found one.
     if (claim.heard != 0)
         text += fmt::format(" {} had last heard from the leader {} {}.", voter,
                             name_of(claim.heard_from), earlier(claim.since_heard));

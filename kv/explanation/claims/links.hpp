@@ -33,7 +33,8 @@ constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
 // detail that the fault lacks restricts nothing.
 inline bool is_on_links(sim::Details fault, const sim::Record& sent) {
     using enum sim::DetailKey;
-    if (fault.find(messages).value_or(sent.label) != sent.label) return false;
+    const auto affected_kind = fault.find(messages);
+    if (affected_kind && *affected_kind != sent.label) return false;
     NodeSet partitioned;
     for (const NodeSet group : fault.groups(groups)) {
         if (group.contains(sent.node) && group.contains(sent.peer)) return false;

@@ -82,6 +82,7 @@ std::string answer_in(const Record& sent, sim::Details details) {
 std::string contents_of(const Record& sent, sim::Details details) {
     const auto number = [&](TraceDetail key) { return details.find(key).value_or(0); };
     const auto kind = static_cast<MessageKind>(sent.label);
+    // `sent.a` is the last index that the message names; 0 if it names none.
     const EntryId last{Term{number(TraceDetail::last_term)}, Index{sent.a}};
     if (details.is_empty()) return sent.a == 0 ? "" : fmt::format("named entry {}", sent.a);
     if (details.find(TraceDetail::outcome)) return answer_in(sent, details);
@@ -95,6 +96,7 @@ std::string contents_of(const Record& sent, sim::Details details) {
                            number(TraceDetail::size), name(last));
     if (kind == MessageKind::install_snapshot_reply)
         return fmt::format("confirmed {} bytes", number(TraceDetail::end));
+    // The other messages with details are requests for a vote or a pre-vote (see fill_details()).
     return sent.a == 0 ? "offered an empty log" : "offered a log that ended with " + name(last);
 }
 

@@ -19,6 +19,7 @@ namespace {
 // term 1, commit index 2)". Without details, which some Rafts don't report, it names only that
 // entry.
 std::string append_phrase(std::uint64_t last, sim::Details details) {
+    // The last index is 0 if the append names no entry at all.
     if (details.is_empty())
         return last == 0 ? "a heartbeat" : fmt::format("an append up to entry {}", last);
     const std::uint64_t previous = details.find(TraceDetail::prev_index).value_or(0);
@@ -68,6 +69,7 @@ std::string field_of(const KnowledgeClaim& state, std::string_view field) {
     if (field == "log")
         return log_phrase(state.log) +
                (state.snapshot.value == 0 ? "" : ", counting those in its snapshot");
+    // Templates are literals in our own code, so an unknown field is a bug, and not bad input.
     CHECK(field == "role");
     if (state.role == raft::Role::leader)
         return fmt::format("the leader of term {}", state.term.value);
@@ -127,6 +129,7 @@ bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) co
     if (peer != nobody && event.peer != peer) return false;
     constexpr unsigned label_bits = 64;
     const bool has_label = event.label < label_bits && (labels >> event.label & 1U) != 0;
+    // `labels` has one bit for each label that matches. Without any bit, all labels match.
     if (labels != 0 && !has_label) return false;
     if (operation != 0 && event.op.value != operation) return false;
     if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
@@ -161,10 +164,12 @@ std::string message_phrase(const CitedEvent& message) {
     const sim::Record& event = message.event.record;
     const sim::Details details{std::span(message.details)};
     const auto kind = static_cast<raft::MessageKind>(event.label);
+    // The first four kinds are the requests for votes and pre-votes, and their replies.
     if (kind <= pre_vote_reply) return vote_phrase(event, details);
     if (kind == append_entries) return append_phrase(event.a, details);
     if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
     if (kind == request) return fmt::format("the request \"{}\"", shortened(message.event.request));
+    // A fetch has the kind append_entries_reply, so it must be recognized before the real replies.
     if (const auto term = last_term_of_fetch(event, details))
         return event.a == 0 ? "a fetch from the start of the log"
                             : fmt::format("a fetch after entry {} of term {}", event.a, *term);
@@ -184,6 +189,8 @@ std::string words_of(const Statement& statement) {
     std::string_view rest = statement.form;
     for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
         const std::size_t close = rest.find('}', open);
+        // Three characters precede the field: the brace, the number, and the dot. Statement::add()
+        // keeps each number to one character.
         const std::string_view field = rest.substr(open + 3, close - open - 3);
         text += rest.substr(0, open);
         const auto fact_number = static_cast<std::size_t>(rest[open + 1] - '0');

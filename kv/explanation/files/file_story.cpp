@@ -47,16 +47,22 @@ class FileHistory {
             for (std::size_t i = end - std::min(end, before + 1); end > 0 && i < end + after; ++i)
                 if (i < rows_.size()) shown.insert(i);
         };
-        show(trace_.records.size(), 3, 0);
-        show(crash_, 6, 1);
-        show(error_, 3, 3);
-        show(truncation_, 0, 1);
-        if (crash_ == 0 && error_ == 0) show(trace_.records.size(), 8, 0);
-        show(earlier_loss_, 0, 1);
-        if (!lost_.empty() && story.losses.empty()) show(lost_.front().a, 0, 0);
+        // An event that never happened is 0, and shows no row.
+        const Seq last_event = trace_.records.size();
+        show(last_event, /*before=*/3, /*after=*/0);
+        show(crash_, /*before=*/6, /*after=*/1);
+        show(error_, /*before=*/3, /*after=*/3);
+        show(truncation_, /*before=*/0, /*after=*/1);
+        if (crash_ == 0 && error_ == 0) show(last_event, /*before=*/8, /*after=*/0);
+        show(earlier_loss_, /*before=*/0, /*after=*/1);
+        // If no loss got a sentence, at least the first lost call gets its row.
+        if (!lost_.empty() && story.losses.empty())
+            show(lost_.front().a, /*before=*/0, /*after=*/0);
         for (const Sentence& loss : story.losses) {
-            show(loss.events[0], 0, 0);
-            show(loss.events[1], 0, 1);
+            const Seq loss_event = loss.events[0];
+            const Seq lost_call = loss.events[1];
+            show(loss_event, /*before=*/0, /*after=*/0);
+            show(lost_call, /*before=*/0, /*after=*/1);
         }
         for (const std::size_t i : shown) {
             story.rows.push_back(rows_[i]);
@@ -74,6 +80,7 @@ class FileHistory {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
+        // The call only begins a sync. A later event, whose cause is that call, says how it ended.
         if (event.kind == Kind::file_call && is_file_sync(event))
             loss_words_[event.seq] = "unfinished";
         if (event.kind == Kind::file_synced) loss_words_.erase(event.cause);
@@ -81,8 +88,11 @@ class FileHistory {
             error_ = is_file_sync(event) ? event.cause : event.seq;
             loss_words_[error_] = "failed";
         }
+        // `a` is the event of the lost call. Only a damaged trace has none, or one that isn't
+        // earlier.
         if (event.kind != Kind::file_lost || event.a == 0 || event.a >= event.seq) return;
         loss_words_[event.a] = file_fate_word(event);
+        // A loss's cause is its crash, and `lost_` keeps only the losses of the latest one.
         if (!lost_.empty() && lost_.back().cause != event.cause) lost_.clear();
         lost_.push_back(event);
     }
@@ -125,6 +135,8 @@ class FileHistory {
     // save, a restart, or a crash. It also tracks what the store has reported as saved.
     void add(const Record& event) {
         if (event.kind == Kind::file_call) track_removal(event);
+        // A failed sync already has the row of the call that began it. Any other failed call has
+        // only its error event.
         if (event.kind == Kind::file_call ||
             (event.kind == Kind::file_error && !is_file_sync(event)))
             add_call(event);
@@ -134,7 +146,8 @@ class FileHistory {
         // If we can't see the log, the trace has no reports of finished saves. An applied entry
         // then shows that the store works.
         if (has_kind(event, TraceKind::applied) && event.term == 0) note_successful_save(event.seq);
-        if (event.kind == Kind::boot && event.a > 1) rows_.push_back({event.seq, "restarted"});
+        const bool is_restart = event.kind == Kind::boot && event.a > 1;  // `a` counts the starts
+        if (is_restart) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
         const CrashStyle style{event.label};
         const char* without_power_loss =
@@ -158,6 +171,7 @@ class FileHistory {
                                              printable(path), ++writes_.count);
             return;
         }
+        // Begin a new series, with one call of `call.b` bytes.
         if (is_write) writes_ = {call.seq, 1, call.b};
         rows_.push_back({call.seq, file_call_words(call, path), fate});
     }
@@ -221,6 +235,8 @@ class FileHistory {
         constexpr std::size_t most_losses = 3;
         std::vector<Sentence> sentences;
         std::set<std::tuple<std::string_view, std::uint8_t, std::uint64_t>> kinds;
+        // Two losses are of one kind if they have the same path, the same kind of call (`label`),
+        // and the same effect (`b`). A sentence cites the loss, and then the lost call (`a`).
         for (const Record& loss : lost_)
             if (sentences.size() < most_losses &&
                 kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
@@ -289,6 +305,8 @@ FileStory file_story(const sim::Trace& trace) {
     std::span<const Record> events(trace.records);
     if (finding.event != 0 && finding.event < events.size())
         events = events.first(static_cast<std::size_t>(finding.event));
+    // End with a server's event at or before the failure. If the finding names no server, that
+    // event's server is taken to be the one that failed.
     while (!events.empty() && (events.back().time > finding.at || !is_node(events.back().node)))
         events = events.first(events.size() - 1);
     if (events.empty()) return {};
@@ -311,6 +329,7 @@ std::vector<Sentence> sentences_of(const FileStory& story, const sim::Trace& tra
         is_open = kind != Kind::crash;
         if (may_join &&
             trace.records[row.event - 1].time == trace.records[sentences.back().events[0] - 1].time)
+            // The previous row's period becomes a semicolon.
             sentences.back().text.back() = ';';
         else
             sentences.push_back({name_of(story.server), {}});

@@ -68,12 +68,13 @@ std::string fill_in_file_call(const char* form, const sim::Record& call, std::st
 // Returns why no sync saved the call, such as "the sync of the file failed". A store may write `a`,
 // rename it to `b`, and sync `b`, so this follows the renames.
 std::string why_not_synced(const sim::Trace& trace, const sim::Record& call, sim::Seq loss) {
+    // The kinds up to `rename` change a name, which only a sync of the folder makes durable.
     const bool changes_folder = FileChange::Kind{call.label} <= FileChange::Kind::rename;
     std::string path(paths_in(call, trace.text_of(call.seq)).second);
     if (const std::size_t slash = path.rfind('/'); changes_folder)
         path = slash == std::string::npos ? "." : path.substr(0, slash);
     const char* const target = changes_folder ? "its folder" : "the file";
-    sim::Seq sync = 0;
+    sim::Seq sync = 0;  // the first call that begins a sync of `path`; 0 until there is one
     for (sim::Seq seq = call.seq + 1; seq < loss; ++seq) {
         const sim::Record& event = trace.records[seq - 1];
         if (sync != 0 && event.cause == sync && event.kind == sim::Kind::file_error)
@@ -83,6 +84,8 @@ std::string why_not_synced(const sim::Trace& trace, const sim::Record& call, sim
         if (sync != 0 || event.node != call.node || event.kind != sim::Kind::file_call) continue;
         const auto [from, to] = paths_in(event, trace.text_of(seq));
         if (is_file_sync(event) && from == path) sync = seq;
+        // Follow a rename of the path itself, or of a folder above it. For any other call, `from`
+        // equals `to`, so nothing changes.
         if ((path + '/').starts_with(std::string(from) + '/')) path.replace(0, from.size(), to);
     }
     return sync == 0 ? fmt::format("{} was never synced after that", target)

@@ -19,10 +19,13 @@ Seq last_interference(const TraceQueries& run) {
         const auto interferes =
             of_kind(Kind::fault_on, Kind::fault_off, Kind::crash, Kind::boot, TraceKind::step);
         if (interferes(event) && event.time < run[run.end()].time) last = event.seq;
+        // The closing phase heals all faults.
         if (step_kind(event) == StepKind::closing) hindrances.clear();
         if (event.kind == Kind::fault_off) hindrances.erase(event.a);
         if (event.kind != Kind::fault_on) continue;
         const FaultRow& fault = sim::row_of(event);
+        // A crash is no hindrance here, because a server that is down is left out of
+        // StalledCluster::running.
         const bool hinders = std::holds_alternative<MachineFault>(fault.what)
                                  ? !run.index().begins<Crash>(event.seq)
                                  : fault.verb == "damage";
@@ -42,10 +45,10 @@ void find_ignored_term(StalledCluster& stall, NodeId server) {
                                     .where(&EventPattern::min_term, next_term);
     const auto adopts =
         does(server, TraceKind::term_changed).where(&EventPattern::min_term, next_term);
-    if (!stall.repeats(later_messages) ||
-        run.first(later_messages, stall.since(adopts)) > stall.middle)
-        return;
+    if (!stall.repeats(later_messages)) return;
     const Seq arrival = run.first(later_messages, stall.since(adopts));
+    if (arrival > stall.middle) return;
+    // A server may ignore a sender that isn't a member in its own configuration.
     if (arrival == 0 || !stall.members_of(server).members().contains(run[arrival].peer)) return;
     stall.blame(
         run.on_arrival(arrival)
@@ -87,6 +90,8 @@ void find_missing_reply(StalledCluster& stall, const EventPattern& requests,
                         const EventPattern& replies) {
     const TraceQueries& run = stall.run;
     if (!stall.repeats(requests) || !stall.lacks(replies)) return;
+    // Start after the receiver's last reply or restart, because a crash excuses a missing reply.
+    // Below, count() starts after `arrival - 1`, so that it includes this first request.
     const Seq arrival = run.first(requests, stall.since(replies));
     if (arrival == 0 || arrival > stall.middle) return;
     stall.blame(
@@ -115,12 +120,16 @@ WrongDecision missing_action(const TraceQueries& run) {
     if (stall.last_disturbance == 0 || stall_length < shortest_stall) return {};
     stall.middle = stall.last_disturbance;
     const Time halfway = run[stall.last_disturbance].time + stall_length / 2;
+    // The loop stops within the trace, because the event run.end() is later than `halfway`.
     while (run[stall.middle + 1].time < halfway) ++stall.middle;
     for (const NodeId server : run.index().servers())
         stall.middle_states[server] = run.index().server(server, stall.middle);
+    // The election of the server that leads the highest term at the end. With 0, `run[election]`
+    // is an empty event of term 0.
     Seq election = 0;
     for (const NodeId server : run.index().servers()) {
-        const ServerView& view = stall.final_states[server] = run.index().server(server, run.end());
+        stall.final_states[server] = run.index().server(server, run.end());
+        const ServerView& view = stall.final_states[server];
         if (view.is_up && stall.middle_states[server].is_up) stall.running.insert(server);
         if (view.role == Role::leader && view.term.value > run[election].term)
             election = run.last(does(server, TraceKind::role_changed).labeled(Role::leader));
@@ -131,6 +140,7 @@ WrongDecision missing_action(const TraceQueries& run) {
     }
     examine_replication(stall, run[election]);
     for (const NodeId server : stall.running) find_ignored_term(stall, server);
+    // Stuck replication also holds up requests, so an open request is only the last suspect.
     if (!stall.found) examine_requests(stall, run[election]);
     return stall.found;
 }

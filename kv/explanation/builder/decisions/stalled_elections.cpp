@@ -112,6 +112,7 @@ bool has_reason_to_refuse(const TraceQueries& run, const Record& arrival) {
 // Blames a voter that keeps refusing a candidate with a later term and a log as good as its own.
 // Without a leader, it has no reason to. If the request understates the candidate's log, this
 // blames the candidate.
+// REQUIRES: `requests` matches arrivals at the voter, its `node`, from the candidate, its `peer`.
 void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
                         const EventPattern& replies) {
     const TraceQueries& run = stall.run;
@@ -128,11 +129,14 @@ void find_wrong_refusal(StalledCluster& stall, const EventPattern& requests,
         arrival = run.first(requests, arrival);
         const Seq refusal = run.first(replies, arrival);
         if (arrival == 0 || refusal == 0) return;
+        // In its current term, the voter may already have voted for another server.
         if (run[arrival].term <= run.index().server(requests.node, arrival).term.value) continue;
         const Seq sent = run[arrival].msg;
         if (has_reason_to_refuse(run, run[arrival])) continue;
         const EntryId named_last{Term{run.detail(sent, TraceDetail::last_term)},
                                  Index{run[sent].a}};
+        // `named_last` is the end of the log that the request states. It means nothing if the Raft
+        // doesn't report its messages' details.
         const CitedFact candidate_state = run.state(requests.peer, sent);
         if (!run.index().details(sent).is_empty() &&
             named_last < last_entry(run.index(), requests.peer, sent))
@@ -205,6 +209,8 @@ void find_blocking_learner(StalledCluster& stall, NodeId server) {
     for (const NodeId rival : stall.running)
         if (end_of_log_in(stall.final_states[server]) < end_of_log_in(stall.final_states[rival]))
             return;
+    // Take the first refusal since the last disturbance, and since the learner last asked for
+    // votes.
     const Seq refusal =
         run.first(refusals, std::max(stall.last_disturbance, run.last(vote_requests(server))));
     if (refusal == 0 || refusal > stall.middle) return;
@@ -242,6 +248,7 @@ void find_missing_candidate(StalledCluster& stall, NodeId server) {
             {run.state(server, pre_candidacy), run.never(vote_requests(server), pre_candidacy),
              run.never(self_votes(server), pre_candidacy)});
         const EventPattern votes = gets(server, pre_vote_reply);
+        // first_majority() returns its starting event if the server alone is a majority.
         if (run.first_majority(votes, pre_candidacy) == pre_candidacy)
             statement.add(" Its own pre-vote was a majority.",
                           {run.majority(votes, pre_candidacy, pre_candidacy)});
@@ -334,7 +341,10 @@ void find_lost_leadership(StalledCluster& stall) {
 void examine_elections(StalledCluster& stall) {
     using enum raft::Evidence;
     if (!stall.run.sees({votes, votes_sent, acks_sent, members})) return;
+    // In a pattern, `nobody` matches any server.
     if (stall.repeats(wins(nobody))) find_lost_leadership(stall);
+    // The remaining checks assume that no server leads. While one does, the others are right to
+    // refuse their votes, and to start no election.
     if (!stall.lacks(wins(nobody)) || !stall.lacks(sends(nobody, append_entries))) return;
     for (const NodeId server : stall.running) {
         find_unused_majority(stall, server, request_vote);

@@ -22,14 +22,18 @@ class FollowerExchange {
     // Follows a round trip from the leader to the follower and back, and blames the server at the
     // first step that never happens. Blames nobody if the Raft doesn't report what its replies say.
     void examine() {
+        // Any server's reply shows whether this Raft reports details, and whether it fetches.
         const Seq last_reply = run_.last(sends(nobody, append_entries_reply));
         if (last_reply != 0 && run_.index().details(last_reply).is_empty()) return;
         if (last_reply != 0 &&
             last_term_of_fetch(run_[last_reply], run_.index().details(last_reply)))
             return examine_fetches();
         find_missing_reply(stall_, arrivals(), answers());
+        // A follower in a later term is right to refuse this leader. find_ignored_term() blames a
+        // leader that doesn't adopt that term.
         if (stall_.final_states[follower_].term.value > election_.term) return;
         if (stall_.lacks(appends())) return find_missing_heartbeats();
+        // The remaining checks are about what the leader does with replies, so they need some.
         if (stall_.lacks(replies().with_answer(yes)) && stall_.lacks(replies().with_answer(no)))
             return;
         std::uint64_t needed = 1;  // the first entry that the follower hasn't acknowledged
@@ -41,7 +45,8 @@ class FollowerExchange {
         // send them again.
         if (needed > stall_.final_states[follower_].last.value + 1) return;
         find_unknown_commit(needed - 1);
-        if (needed > stall_.middle_states[leader_].last.value || find_unused_snapshot()) return;
+        const bool has_acknowledged_all = needed > stall_.middle_states[leader_].last.value;
+        if (has_acknowledged_all || find_unused_snapshot()) return;
         if (stall_.repeats(replies().with_answer(no))) return find_ignored_rejection();
         if (stall_.lacks(appends().index_at_least(needed))) return find_missing_append(needed);
         find_missing_acknowledgment(needed);
@@ -75,15 +80,15 @@ class FollowerExchange {
     void examine_fetches() {
         const ServerView& follower_state = stall_.final_states[follower_];
         const ServerView& leader_state = stall_.middle_states[leader_];
-        if (follower_state.term.value != election_.term ||
-            follower_state.term_at(leader_state.last) == leader_state.term_at(leader_state.last))
-            return;
+        const bool has_caught_up =
+            follower_state.term_at(leader_state.last) == leader_state.term_at(leader_state.last);
+        if (follower_state.term.value != election_.term || has_caught_up) return;
         if (stall_.lacks(answers())) return find_missing_fetch();
         if (stall_.lacks(appends())) return find_missing_reply(stall_, replies(), appends());
-        if (follower_state.term_at(follower_state.last) !=
-                leader_state.term_at(follower_state.last) ||
-            !stall_.repeats(replies()))
-            return;
+        // If the logs diverge, the follower must truncate its own before the next entry can help.
+        const bool logs_diverge = follower_state.term_at(follower_state.last) !=
+                                  leader_state.term_at(follower_state.last);
+        if (logs_diverge || !stall_.repeats(replies())) return;
         const EventPattern useful = appends().index_at_least(follower_state.last.value + 1);
         const Seq fetch =
             run_.first(replies().index_at_least(follower_state.last.value), stall_.middle);
@@ -120,6 +125,8 @@ class FollowerExchange {
         if (follower_state.last >= leader_state.last &&
             follower_state.committed >= leader_state.committed)
             return;
+        // The leader owes nothing before its election, or before a change of members that may have
+        // added this follower.
         const Seq silence_start =
             std::max({run_.last(appends()), election_.seq,
                       run_.last(does(leader_, TraceKind::configured), stall_.middle)});
@@ -142,15 +149,21 @@ class FollowerExchange {
     void find_missing_append(std::uint64_t needed) {
         const EventPattern useful = appends().index_at_least(needed);
         const Seq sent = run_.last(useful.in_term(election_.term));
+        // Find the next event about the message `sent`. The result is 0 if nothing was sent, or if
+        // the message is still in flight at the end.
         Seq delivery_or_drop = sent == 0 ? 0 : sent + 1;
         while (delivery_or_drop != 0 && run_[delivery_or_drop].msg != sent)
             delivery_or_drop = delivery_or_drop < run_.end() ? delivery_or_drop + 1 : 0;
         const Seq appended =
             run_.first(does(leader_, TraceKind::appended).index_at_least(needed), election_.seq);
+        // The leader has had the entry since it appended it or, if it inherited it, since its
+        // election.
         const Seq available = run_[appended].a == needed ? appended : election_.seq;
         const Seq progress =
             run_.first(replies().with_answer(yes).index_at_least(needed - 1), election_.seq);
         // The leader should have sent the entry, at the latest, on its first reply after all these.
+        // `progress`, which acknowledges the preceding entry, may itself be that reply. So it alone
+        // gets no + 1.
         const Seq reply = run_.first(
             replies(), std::max({sent + 1, delivery_or_drop + 1, available + 1, progress}) - 1);
         if (reply == 0) return;
@@ -165,6 +178,7 @@ class FollowerExchange {
             "{0.peer}, then or in the next {0.span}, in which {0.peer} answered {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
+        // index_at_least(1) leaves out heartbeats that name no entry.
         if (stall_.repeats(appends().index_at_least(1)))
             statement.add(" Instead, it sent {0.message}.",
                           {run_.cite(run_.first(appends().index_at_least(1), reply))});
@@ -203,13 +217,17 @@ class FollowerExchange {
     // enough in its log to find an entry that the follower has. The follower can then never catch
     // up.
     void find_ignored_rejection() {
+        // A probe is an append that names an entry, which the follower compares with its own log.
         const EventPattern probes =
             sends(leader_, append_entries).with(follower_).index_at_least(1);
         const std::uint64_t previous = run_.detail(run_.last(probes), TraceDetail::prev_index);
         const ServerView& follower_state = stall_.final_states[follower_];
+        // If the latest probe fits the follower's log, the leader has gone back far enough.
         if (follower_state.term_at(Index{previous}) ==
             stall_.final_states[leader_].term_at(Index{previous}))
             return;
+        // To make progress, an append must follow an entry that is before the rejected one, and
+        // within the follower's log.
         const std::uint64_t gap = std::min(previous, follower_state.last.value + 1);
         const EventPattern earlier_appends =
             appends().index_at_least(1).where(&EventPattern::previous_below, gap);
@@ -235,11 +253,13 @@ class FollowerExchange {
     void find_repeated_snapshot() {
         const EventPattern snapshots = sends(leader_, install_snapshot).with(follower_);
         const auto receipts = gets(leader_, install_snapshot_reply).with(follower_);
+        // Find when the follower first loaded a snapshot that reaches as far as the last one sent.
         const Seq loaded = run_.first(does(follower_, TraceKind::snapshot_loaded)
                                           .index_at_least(run_[run_.last(snapshots)].a),
                                       election_.seq);
         const Seq receipt = run_.first(receipts, loaded);
         if (loaded == 0 || receipt == 0 || receipt > stall_.middle) return;
+        // A rejection gives the leader a reason to send the snapshot again.
         if (!stall_.repeats(snapshots) || !stall_.lacks(replies().with_answer(no))) return;
         stall_.blame(
             run_.on_arrival(receipt)
@@ -261,7 +281,9 @@ class FollowerExchange {
         const EventPattern loads = does(follower_, TraceKind::snapshot_loaded);
         const Seq arrival = run_.first(snapshots, stall_.since(loads));
         if (arrival == 0 || arrival > stall_.middle || !stall_.repeats(snapshots)) return false;
-        if (!run_.index().details(run_[arrival].msg).is_empty()) return true;
+        // A snapshot's details are the byte range of a chunk.
+        const bool comes_in_chunks = !run_.index().details(run_[arrival].msg).is_empty();
+        if (comes_in_chunks) return true;
         stall_.blame(run_.on_arrival(arrival)
                          .add(" Its log {0.log}, but it never installed a snapshot, although one "
                               "arrived {1.times}.",
@@ -285,6 +307,7 @@ class FollowerExchange {
         if (first_uncommitted > due_commit ||
             stall_.middle_states[leader_].term_at(Index{due_commit}).value != election_.term)
             return;
+        // First suspect the follower: appends keep telling it of the commit, but it doesn't follow.
         const EventPattern commits =
             does(follower_, TraceKind::committed).index_at_least(first_uncommitted);
         const Seq acked = run_.first(
@@ -303,6 +326,8 @@ class FollowerExchange {
                                "entries (§3.5).")
                     .with_summary("{0.node} never committed an entry that it had acknowledged, "
                                   "although {0.peer} kept saying that it was committed."));
+        // Then suspect the leader: it has committed the entry and has the acknowledgment, but its
+        // appends keep a lower commit index.
         const EventPattern commit_sends =
             appends().where(&EventPattern::min_commit, first_uncommitted);
         const Seq leader_commit = run_.first(
@@ -311,6 +336,7 @@ class FollowerExchange {
             run_.first(replies().with_answer(yes).index_at_least(first_uncommitted), election_.seq);
         const Seq sent =
             run_.first(appends(), std::max({leader_commit, ack_arrival, run_.last(commit_sends)}));
+        // Without details, every append seems to have the commit index 0, which proves nothing.
         const bool has_contents =
             !run_.index().details(run_.last(appends().index_at_least(1))).is_empty();
         if (sent == 0 || sent > stall_.middle || !has_contents) return;
@@ -350,16 +376,21 @@ void find_missing_commit(StalledCluster& stall, const Record& election) {
                            "commit earlier ones (§3.6.2).")
                 .with_summary("{0.node} appended no entry as leader, although only an "
                               "entry of its own term can commit the earlier ones."));
+    // Take the first uncommitted entry of the leader's term; `entry.a` is its index. The leader
+    // counts toward the majority below, so the entry must be on its own disk.
     const Record& entry = run[run.first(own_appends.index_at_least(view.committed.value + 1), 0)];
     if (entry.seq == 0 || stall.middle_states[leader].durable.value < entry.a) return;
     const auto acks = gets(leader, append_entries_reply)
                           .in_term(election.term)
                           .with_answer(yes)
                           .index_at_least(entry.a);
+    // Count after the last change of members, because first_majority() gives up across one.
     const Seq begin =
         std::max({entry.seq, election.seq, run.last(does(leader, TraceKind::configured))});
     const Seq deciding_ack = run.first_majority(acks, begin);
     if (deciding_ack == 0 || deciding_ack > stall.middle) return;
+    // If the leader alone is a majority, `deciding_ack` is `begin`, and there is no arrival to
+    // cite.
     Statement statement = deciding_ack != begin ? run.on_arrival(deciding_ack)
                                                 : Statement{begin}.add("{0.node} was {0.role}.",
                                                                        {run.state(leader, begin)});
@@ -387,6 +418,8 @@ void find_missing_apply(StalledCluster& stall, NodeId server) {
     const Seq start = run.last(does(server, TraceKind::recovered));
     const Record& entry = run[run.first(
         commands.index_at_least(stall.final_states[server].applied.value + 1), start)];
+    // `entry` appends the first unapplied command, at index `entry.a`. If the log has another term
+    // there by now, a later leader has replaced that command.
     if (entry.seq == 0 || view.term_at(Index{entry.a}).value != entry.term) return;
     const Seq commit = run.first(does(server, TraceKind::committed).index_at_least(entry.a), start);
     const EventPattern applies = does(server, TraceKind::applied).index_at_least(entry.a);

@@ -22,7 +22,9 @@ Seq first_unserved(const StalledCluster& stall, Access access, const EventPatter
         const auto kind = static_cast<OperationKind>(run[call->invoke].label);
         if ((kind == OperationKind::get) != (access == Access::read)) continue;
         if (serves.matches(run.trace(), run[seq])) count = 0;
-        if (gets(serves.node, request).matches(run.trace(), run[seq]) && ++count == 1) first = seq;
+        if (!gets(serves.node, request).matches(run.trace(), run[seq])) continue;
+        if (count == 0) first = seq;
+        ++count;
     }
     return count >= StalledCluster::repetitions && first < stall.middle ? first : 0;
 }
@@ -166,11 +168,13 @@ void examine_requests(StalledCluster& stall, const Record& election) {
     find_unserved_client(stall, election, Access::write);
     find_unserved_client(stall, election, Access::read);
     if (stall.found) return;
+    // The finding exists, because missing_action() examines only a failed recovery check.
     const std::string& id = run.index().finding()->id;
     const bool stays_joint = id == "recovery.no_convergence" && stall.members_of(leader).is_joint();
     if ((id == "recovery.open_request" || stays_joint) && run.sees({raft::Evidence::members}))
         return find_unfinished_change(stall, election);
     for (const NodeId server : stall.running) {
+        // A follower passes a read on by asking the leader for a read index.
         const EventPattern forwarded = gets(leader, read_index).with(server);
         find_missing_reply(stall, forwarded, sends(leader, read_index_reply).with(server));
         // If a follower passes requests on, the trace doesn't say which of the two drops them.

@@ -46,6 +46,7 @@ Seq last_request(const TraceQueries& run, Seq until) {
 // goes back to one.
 void add_background(const TraceQueries& run, const Record& event, Statement& statement) {
     const Seq start = run.last(does(event.node, TraceKind::recovered));
+    // The first start has a `recovered` event, too. Only a crash before it makes it a restart.
     if (const Seq crash = run.last({Kind::crash, event.node}, start); crash != 0)
         statement.add(" At {0.time}, it had restarted with term {0.term} on its disk.",
                       {run.cite(start), run.cite(crash)});
@@ -53,6 +54,8 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sta
     if (loaded > start)
         statement.add(" At {0.time}, it had loaded a snapshot up to entry {0.index}.",
                       {run.cite(loaded)});
+    // Mention a snapshot that arrived but wasn't loaded, unless the statement is already about that
+    // arrival.
     const Seq offered = run.last(gets(event.node, install_snapshot), event.seq);
     if (offered > std::max(start, loaded) && offered != statement.seq)
         statement.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
@@ -68,6 +71,8 @@ Statement failed_start(const TraceQueries& run, const Record& boot,
                        const ExitMessage& exit_message) {
     Statement statement{boot.seq};
     const Seq crash = run.last({Kind::crash, boot.node}, boot.seq);
+    // For a first start, the statement also cites the count of 0 crashes. The text doesn't use that
+    // count, but is_confirmed() checks it.
     if (crash == 0) {
         statement.add(
             "{0.node} stopped during its first start, with {1.words}.",
@@ -97,6 +102,9 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
     const bool is_named = !run.index().finding()->servers.empty();
     if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
         return {};
+    // The sentence is built in pieces: what led to the failure, that the server failed, and its
+    // exit message. A finished sync says little, so it is preceded by the input that led to the
+    // write.
     Statement statement =
         event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
     statement.seq = event.seq;
@@ -143,6 +151,7 @@ WrongDecision cause_of_server_exit(const TraceQueries& run) {
     if (name != "exit" && name != "failure" && name != "exception" &&
         finding.id != "adapter.receiver")
         return {};
+    // A finding may cite an event that the trace doesn't have. Then `event` is the empty event 0.
     const Record& event = run[finding.event > run.end() ? 0 : last_event(run, finding)];
     if (event.seq == 0) return {};
     if (event.kind == Kind::deliver && run.sees({raft::Evidence::log}))

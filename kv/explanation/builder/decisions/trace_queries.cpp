@@ -47,6 +47,7 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
     Seq seq = after;
     while (seq != 0 && !members.is_met_by(heard)) {
         seq = first(arrivals, seq);
+        // When the arrivals run out, `seq` is 0, and the empty event 0 has no peer.
         if (is_node(index_.event(seq).peer)) heard.insert(index_.event(seq).peer);
     }
     // n1 may still use a joint configuration that the others have left, and then needs more votes.

@@ -9,6 +9,8 @@ namespace {
 // can't check such a heartbeat, so the leader must not exceed what the follower has acknowledged.
 WrongDecision unacknowledged_commit(const TraceQueries& run, const Record& arrival) {
     const std::uint64_t commit = run.detail(arrival.seq, TraceDetail::commit);
+    // `arrival.peer` is the leader. Only acknowledgments that reached it before it sent the
+    // heartbeat, at the event `arrival.msg`, can justify the commit index.
     const auto acks = gets(arrival.peer, append_entries_reply).with(arrival.node).with_answer(yes);
     const EventCount earlier_acks =
         run.count(acks.in_term(arrival.term).index_at_least(commit), 0, arrival.msg);
@@ -52,13 +54,16 @@ WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event
     const Record& arrival = run[run.triggering_input(event.seq)];
     if (!gets(event.node, append_entries).matches(run.trace(), arrival)) return {};
     const Index index{event.a};
+    // An append with a lower commit index can't be what made the follower commit this entry.
     if (run.detail(arrival.seq, TraceDetail::commit) < index.value) return {};
 
     const Term leaders_term = run.index().server(arrival.peer, arrival.msg).term_at(index);
     const Term own_term = run.index().server(event.node, event.seq).term_at(index);
+    // The term 0 means that a log has no entry at that index, so there is nothing to compare.
     if (leaders_term == Term{} || own_term == Term{} || own_term == leaders_term) return {};
 
-    if (arrival.a == 0) return unacknowledged_commit(run, arrival);
+    const bool names_no_entry = arrival.a == 0;
+    if (names_no_entry) return unacknowledged_commit(run, arrival);
     if (confirms_log(run, arrival, index)) return {};
     return run.on_arrival(arrival.seq)
         .add(" It committed entry {0.index}. Its log {1.log}, but the leader's {2.log}.",

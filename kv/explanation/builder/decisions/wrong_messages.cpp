@@ -29,6 +29,7 @@ class WrongMessageFinder {
         if (event.kind == Kind::deliver && kind == append_entries && !must_accept(event))
             ++may_reject_[{event.node, event.peer}];
         const sim::Details details = run_.index().details(event.seq);
+        // The remaining checks read a sent message's contents, which not every Raft reports.
         if (event.kind != Kind::send || details.is_empty() || bad_disks_.contains(event.node))
             return {};
         // The original message was already checked.
@@ -78,7 +79,8 @@ class WrongMessageFinder {
         // An adapter may let one write fail, which no trace shows. So rejecting new entries is
         // wrong only if the follower never stores any, and still rejects them in the second half of
         // the time left.
-        if (arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index)) {
+        const bool has_entries = arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index);
+        if (has_entries) {
             if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
             const Time last_rejection =
                 run_[run_.last(sends(reply.node, append_entries_reply).with_answer(no))].time;
@@ -104,11 +106,13 @@ class WrongMessageFinder {
                  .matches(run_.trace(), arrival))
             return {};
         const Term named_term{run_.detail(arrival.seq, TraceDetail::prev_term)};
+        // The named term is 0 if the append begins the log, or if the Raft reports no details.
         if (entry.a != previous.value + 1 || named_term == Term{}) return {};
         if (view_at(entry).term_at(previous) == named_term) return {};
-        if (run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a}).value !=
-            entry.term)
-            return {};
+        // If the sender has another entry at this index, the saved one came from an earlier append.
+        const Term senders_term =
+            run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a});
+        if (senders_term.value != entry.term) return {};
         return run_.on_arrival(arrival.seq)
             .add(" It appended entry {0.index}, although its stored log {1.log}.",
                  {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
@@ -123,6 +127,7 @@ class WrongMessageFinder {
     // Blames a server that replaces its entries by those of an append from an earlier term.
     WrongDecision obeyed_earlier_leader(const Record& truncation) const {
         const Record& arrival = run_[truncation.cause];
+        // `truncation.a` is the first removed index. The append must carry an entry for that index.
         const EventPattern appends = gets(truncation.node, append_entries)
                                          .index_at_least(truncation.a)
                                          .where(&EventPattern::previous_below, truncation.a);
@@ -151,6 +156,7 @@ class WrongMessageFinder {
         const Record& arrival = run_[run_.triggering_input(role.seq)];
         const auto appends = gets(role.node, append_entries).labeled(install_snapshot);
         if (!appends.in_term(role.term).matches(run_.trace(), arrival)) return {};
+        // A server that has voted for itself in this term did start an election.
         if (run_.last(does(role.node, TraceKind::voted).with(role.node).in_term(role.term)) != 0)
             return {};
         return run_.on_arrival(arrival.seq)
@@ -199,6 +205,8 @@ class WrongMessageFinder {
         const ServerView& view = view_at(sent);
         const Index previous{run_.detail(sent.seq, TraceDetail::prev_index)};
         const Term own_term = view.term_at(previous);
+        // A sender that no longer leads the append's term may have changed its log since it made
+        // the append. Without an entry at `previous`, there is nothing to compare.
         if (view.role != Role::leader || view.term.value != sent.term || own_term == Term{})
             return {};
         // The trace only suggests the terms of entries within a snapshot, so they prove nothing.
