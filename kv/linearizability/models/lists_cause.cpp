@@ -68,16 +68,20 @@ class ListAnomalyFinder {
             for (std::size_t index = 0; index < txn->result.items.size(); ++index) {
                 const ListOperation operation{txn, index};
                 const auto list = lists_.find(operation.key());
+                // The checks assume that a list only grows, so they skip one that is overwritten.
                 if (list == lists_.end() || list->second.is_overwritten) continue;
                 if (is_append(operation.part())) {
                     list->second.acknowledged.push_back(operation);
                 } else if (operation.value().kind == Datum::Kind::list ||
                            operation.value().is_nil()) {
-                    ListRead& read = reads[list->first] = ListRead{operation, {}};
+                    ListRead& read = reads[list->first];
+                    read = ListRead{operation, {}};  // of_read() fills in the elements
                     if (Cause anomaly = of_read(read, list->second); !anomaly.empty())
                         return anomaly;
                 }
             }
+            // This must come last, because it relies on each element that was read having an
+            // append.
             if (Cause anomaly = fractured_read(reads); !anomaly.empty()) return anomaly;
         }
         return {};
@@ -135,6 +139,8 @@ class ListAnomalyFinder {
     // transaction. It stops at the first, so it takes no more steps than the read has elements,
     // unless they repeat.
     Cause lacks_append(const ListRead& read, const AppendedList& list) const {
+        // The appends are in the order of their answers, so those that ended before the read come
+        // first.
         for (const ListOperation& append : list.acknowledged) {
             if (!is_over_before(*append.txn, *read.txn)) break;
             if (read.lacks(append.value()))
@@ -145,6 +151,7 @@ class ListAnomalyFinder {
                                          when_ended(*append.txn), when_called(*read.txn)),
                              append);
         }
+        // cause() is still within the read's transaction, so that one's appends end the vector.
         for (auto own = list.acknowledged.rbegin();
              own != list.acknowledged.rend() && own->txn == read.txn; ++own)
             if (read.lacks(own->value()))
@@ -163,6 +170,7 @@ class ListAnomalyFinder {
         const Datum::Items& own_elements = read.value().items;
         const ListOperation& longest = list.longest.back();
         const Datum::Items& longest_elements = longest.value().items;
+        // Each earlier read is a prefix of the longest, so one comparison covers them all.
         for (std::size_t i = 0; i < std::min(own_elements.size(), longest_elements.size()); ++i) {
             if (to_text(own_elements[i]) == to_text(longest_elements[i])) continue;
             const char* fault =
@@ -175,14 +183,15 @@ class ListAnomalyFinder {
                             reading(longest)),
                 longest);
         }
+        // `list.longest` is sorted both by end and by length. So the read just before the first
+        // overlapping one is the longest that had ended before this read was called.
         const auto first_overlapping = std::partition_point(
             list.longest.begin(), list.longest.end(), [&read](const ListOperation& other_read) {
                 return is_over_before(*other_read.txn, *read.txn);
             });
-        if (first_overlapping == list.longest.begin() ||
-            (first_overlapping - 1)->value().items.size() <= own_elements.size())
-            return {};
+        if (first_overlapping == list.longest.begin()) return {};
         const ListOperation& earlier = *(first_overlapping - 1);
+        if (earlier.value().items.size() <= own_elements.size()) return {};
         return about(read,
                      fmt::format("lacks {}: {}, before this one was called {}",
                                  short_text(earlier.value().items[own_elements.size()]),
@@ -256,6 +265,7 @@ class ListAnomalyFinder {
 // assume that all lists start empty. For any other history, this returns an empty cause.
 Cause lists_cause(const Log& log) {
     const bool starts_empty = !log.initial || list_text(*log.initial) == "nil";
+    // ListOperation indexes into each part without a check, so all parts must be well formed.
     const auto is_well_formed = [&log](const Logged& txn) {
         return txn.f == "txn" && !malformed_transaction(log, txn);
     };

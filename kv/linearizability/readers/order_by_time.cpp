@@ -14,6 +14,7 @@ namespace whitewater::linearizability {
 // after the other. Returns an error if sorting is needed but an event has no time, or if the sorted
 // events make no sense, as with an end before its call.
 std::optional<Diagnostic> LogBuilder::place_by_time() {
+    // `early_` is set if some event came after one with a later time.
     if (early_ && line_without_time_)
         return wrong(early_->line,
                      fmt::format("this event is earlier than the one in {}, but the events "
@@ -52,7 +53,8 @@ std::optional<Diagnostic> LogBuilder::place_simultaneous(std::vector<const Logge
                 placed_.push_back(event);
             if (problem && !first_problem) first_problem = std::move(problem);
         }
-        if (first_problem && (waiting.size() == events.size() || round == max_rounds)) {
+        const bool placed_nothing = waiting.size() == events.size();
+        if (first_problem && (placed_nothing || round == max_rounds)) {
             first_problem->message += " (in the order of the times, which the lines don't follow)";
             return first_problem;
         }
@@ -90,6 +92,8 @@ std::optional<std::uint32_t> first_to_call_again(std::span<const CallOrEnd> step
 void LogBuilder::let_simultaneous_overlap() {
     const bool has_ids = std::any_of(collected_.begin(), collected_.end(),
                                      [](const LoggedEvent& event) { return !event.id.empty(); });
+    // The steps are indexed by event number. A disturbance keeps the default, and so goes with the
+    // ends.
     std::vector<CallOrEnd> steps(log_.events);
     for (const Logged& operation : log_.operations) {
         const auto process = has_ids ? std::nullopt : std::optional(operation.process);

@@ -30,7 +30,8 @@ bool DataParser::read_escapes(Datum& datum, std::size_t start) {
             return false;
     }
     if (is_at_end()) return fail_at(datum, "this string is never closed");
-    take();
+    take();  // the closing quote
+    // The unescaped text isn't part of the file, so the store must own it.
     datum.text = store_.keep(text);
     return true;
 }

@@ -35,6 +35,8 @@ void ProcessNames::renumber(Log& log) const {
     if (names_.empty()) return;
     std::set<std::uint32_t> used_numbers;
     for (const Logged& operation : log.operations) used_numbers.insert(operation.process);
+    // First give each name the number at its end, so that no name without one takes that number.
+    // `small_numbers` is indexed like `names_`.
     std::vector<std::optional<std::uint32_t>> small_numbers;
     for (const std::string& name : names_) {
         const std::optional<std::uint32_t> wanted = number_at_end(name);
@@ -45,9 +47,12 @@ void ProcessNames::renumber(Log& log) const {
     for (Logged& operation : log.operations) {
         if (operation.process <= max_process) continue;
         const std::size_t index = operation.process - max_process - 1;
-        while (!small_numbers[index] && !used_numbers.insert(next_free).second) ++next_free;
-        operation.process = small_numbers[index].value_or(next_free);
-        small_numbers[index] = operation.process;
+        std::optional<std::uint32_t>& small_number = small_numbers[index];
+        if (!small_number) {
+            while (!used_numbers.insert(next_free).second) ++next_free;
+            small_number = next_free;
+        }
+        operation.process = *small_number;
         log.process_names.try_emplace(operation.process, names_[index]);
     }
 }

@@ -49,6 +49,7 @@ struct FieldSearch {
         if (datum.kind == Datum::Kind::list)
             for (const Datum& item : datum.items) in(item);
         if (datum.kind != Datum::Kind::map) return;
+        // A map's items alternate between names and values.
         for (std::size_t i = 0; i < datum.items.size(); i += 2) {
             const Datum& name = datum.items[i];
             const Datum& value = datum.items[i + 1];
@@ -75,6 +76,7 @@ void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omi
                                  "may change what the request means"};
     constexpr Ignored of_answer{Ignored::Kind::field, "", Doubt::of_violation,
                                 "may change what the answer means"};
+    // The operation is a map, whose items alternate between names and values.
     for (std::size_t i = 0; i < operation.items.size(); i += 2) {
         const std::string_view name = operation.items[i].text;
         const Datum& value = operation.items[i + 1];

@@ -39,7 +39,9 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     if (known == known_.end() && known_.size() == Omissions::max_names)
         return {harmless.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
     if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});
+    // Only if the event has no time of its own may this field be the missing time.
     if (!event_time && known->is_time) follow_time(*known, value, operation);
+    // Only calls, which have no ending yet, and successful ends are examined.
     if (operation.ending.value_or(Ending::ok) != Ending::ok) return harmless;
 
     UnknownField& field = known->field;
@@ -58,6 +60,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
         else
             field.is_in_full_read = true;
     }
+    // A cas that ends `ok` with a field such as "applied": false may not have swapped.
     const bool is_false = field.is_boolean && value.integer == 0;
     if (is_false && operation.f == "cas" && !operation.is_mismatch)
         return {harmless.kind, name, Doubt::of_any_verdict,

@@ -66,6 +66,8 @@ std::optional<Diagnostic> take_type_and_process(const Datum& type, const Datum& 
     if (!known_type)
         return builder.wrong(
             type, fmt::format("{} should be :invoke, :ok, :fail, or :info", to_text(type)));
+    // A process with a name may be a client or a helper like the nemesis. It counts as a client
+    // once it has called an operation that some model knows.
     const bool is_name = process.is_word() && !looks_like_a_number(process.text);
     const bool calls_object = known_type != LoggedEvent::Type::info && is_known_operation(event.f);
     if (is_name && !calls_object && !builder.has_process_named(process.text)) {
@@ -103,6 +105,7 @@ void normalize_operations(Log& log) {
             const Datum pair = with_items(argument, {argument.items[1], argument.items[2]}, store);
             argument = with_items(argument, {argument.items[0], pair}, store);
         } else if (is_transaction(argument)) {
+            // An argument such as [[:r x nil]] makes a transaction, even under one of these names.
             if (operation.f == "read" || operation.f == "write" || operation.f == "append")
                 operation.f = "txn";
             if (operation.f == "txn") complete_reads(argument, store);

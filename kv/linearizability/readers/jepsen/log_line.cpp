@@ -23,6 +23,7 @@ std::size_t start_of_message(std::string_view line, std::size_t position) {
         const bool is_separator = is_space(c) || ((c == ':' || c == '-') && !begins_word);
         if (c == escape || c == '[') {
             const char closing = c == '[' ? ']' : 'm';
+            // Without the closing character, skip the rest of the line.
             position = std::min(line.find(closing, position), line.size() - 1);
         } else if (!is_separator) {
             break;

@@ -87,6 +87,7 @@ class LogLines {
     // Reads an event such as "0 :ok :read 3", which begins at `start` after the logger's prefix,
     // and adds it to the history. Returns an error if the event is malformed.
     std::optional<Diagnostic> take_operation(std::string_view line, std::size_t start, int number) {
+        // take() reads `has_value_` after an error, to tell a cut-off line from a malformed one.
         has_value_ = false;
         DataParser parser(line, Syntax::edn, *builder_.log().store, number);
         parser.skip(start);
@@ -108,6 +109,8 @@ class LogLines {
             event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
         if (auto problem = take_value(parser, line, event)) return problem;
+        // take_value() marks each failed cas without an error's text. But only in Jepsen's first
+        // test of etcd did that mean that the cas found another value.
         event.is_mismatch = event.is_mismatch && is_prefix_of_etcd_test(line.substr(0, start));
         return builder_.add(event);
     }
@@ -120,6 +123,8 @@ class LogLines {
         event.has_value = parser.next(event.value);
         if (!error_may_continue_ && !event.has_value) {
             if (auto problem = parser.error(builder_.log().file)) return problem;
+            // If all earlier lines had a value, this last one was probably cut off. take() then
+            // leaves the event out, instead of reporting the error.
             if (is_unfinished_ && !has_lines_without_value_)
                 return builder_.wrong(event.line, "this operation has no value");
             has_lines_without_value_ = true;
@@ -127,6 +132,7 @@ class LogLines {
         if (!event.has_value) event.value = Datum();
         has_value_ = event.has_value;
         Datum extra;
+        // An error's text need not be valid EDN, so a parse error also means that more follows.
         const bool has_more = parser.next(extra) || parser.error("");
         event.is_mismatch = event.type == LoggedEvent::Type::fail && !has_more && event.f == "cas";
         if (!has_more) return is_unfinished_ ? check_cut_off(event) : std::nullopt;
@@ -158,11 +164,13 @@ class LogLines {
             return extends_word(other.argument) ||
                    std::any_of(items.begin(), items.end(), extends_word);
         };
+        // Clearing `has_value_` makes take() treat the error as a cut-off line.
         if (extends_word(Datum())) {  // the word is the beginning of "nil"
             has_value_ = false;
             return builder_.wrong(event.value, "this value is incomplete");
         }
         const std::vector<Logged>& operations = builder_.log().operations;
+        // A read of 12 is in doubt only if some operation has an argument such as 123.
         const bool reads = event.f == "read" || event.f == "dequeue" || event.f == "pop";
         if (reads && std::any_of(operations.begin(), operations.end(), writes_longer_value))
             builder_.ignore({Ignored::Kind::line, "cut-off", Doubt::of_violation,

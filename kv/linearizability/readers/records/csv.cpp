@@ -35,6 +35,8 @@ struct CsvRows {
         for (bool is_quoted = false; !text.empty(); text.remove_prefix(1)) {
             const char c = text[0];
             if (!is_quoted && (c == separator || c == '\n')) break;
+            // Each quote flips `is_quoted`. In a doubled quote, the first is kept as a character,
+            // and the second resumes the quoting. Any other quote is dropped.
             if (c == '"' && has_quotes) is_quoted = !is_quoted;
             if (c == '"' && has_quotes && (is_quoted || !text.starts_with("\"\""))) continue;
             cell += c;
@@ -49,6 +51,7 @@ struct CsvRows {
     std::vector<Datum> take_row() {
         std::vector<Datum> cells;
         const int first_line = line;
+        // take_cell() stops at the separator, and the loop's increment skips it.
         for (const std::size_t size_at_row_start = text.size();; text.remove_prefix(1)) {
             const std::size_t column = size_at_row_start - text.size() + 1;
             Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first_line, column));
@@ -58,7 +61,7 @@ struct CsvRows {
             }
             if (!text.starts_with(separator)) break;
         }
-        text.remove_prefix(text.empty() ? 0 : 1);
+        if (!text.empty()) text.remove_prefix(1);  // the line break
         ++line;
         return cells;
     }
@@ -83,9 +86,12 @@ std::optional<CsvRows> find_table(std::string_view text, const Renamings& renami
     std::vector<Datum> memory;
     for (int line = 1; line <= most_lines; ++line) {
         const std::string_view header = text.substr(0, text.substr(0, longest_header).find('\n'));
+        // Give up at a last line, after which no row can follow, and at a bracket, which suggests
+        // JSON or EDN.
         if (header == text || header.find_first_of("{[") != std::string_view::npos) break;
         for (const char separator : {',', ';', '\t', '|'}) {
             const std::vector<Datum> names = CsvRows{header, separator, store}.take_row();
+            // Only the names matter for the lookup, so they also stand in for the values.
             record.assign(map_of_row(names, names, memory));
             if (names.size() > 2 && take_operation_name(record) != nullptr)
                 return CsvRows{text, separator, store, line};

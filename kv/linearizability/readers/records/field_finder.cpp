@@ -106,14 +106,18 @@ const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
                      !is_same_value(*field.value, *best->value))
                 rival = &field;
         }
+        // A nearer field may have replaced `best` since the rival was found, which settles the tie.
         if (rival != nullptr && distance(*rival) == distance(*best))
             ambiguity_ = ambiguity_text(*names.begin(), path_of(*best), path_of(*rival));
         return best;
     };
+    // The first of `names` is the one that --field uses. The user's choice may be any field, even
+    // one that is already taken.
     for (const auto& [ours, theirs] : renamings_)
         if (ours == *names.begin())
             if (const Field* match = nearest(theirs, [](const Field&) { return true; }))
                 return match;
+    // A field is open once a field within it was taken. It then can't be a value of its own.
     const auto is_free = [&](const Field& field) {
         return !field.is_open && !is_used(field) &&
                (reach == Reach::anywhere || field.parent == preferred_map_);

@@ -72,6 +72,7 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
 // Sets the key and the value of `event` from the record. People call these fields by several names,
 // and Porcupine nests them in "Input". The value of a cas becomes the pair [expected new].
 void RecordReader::take_argument(LoggedEvent& event) {
+    // Look beside the operation's name first (`Reach::home`), and only then in nested maps.
     const Datum* key = record_.take({"key", "k"}, FieldFinder::Reach::home);
     const Datum* value = record_.take({"value", "v"}, FieldFinder::Reach::home);
     if (key == nullptr) key = record_.take({"input.key", "key"});
@@ -116,6 +117,7 @@ std::optional<EventType> RecordReader::type_of(const Datum& word) const {
 std::optional<Diagnostic> RecordReader::take_event(LoggedEvent& event) {
     const Datum* type = record_.take({"type", "e", "event"});
     const std::optional<EventType> known_type = type != nullptr ? type_of(*type) : std::nullopt;
+    // If the first record has neither a type nor an operation, the file is probably no history.
     if (!known_type && event.f.empty() && builder_.calls() == 0)
         return builder_.wrong(
             event, "this seems to be JSON of another kind. For a history, " +
@@ -149,6 +151,7 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
     if (builder_.log().order == EventOrder::lines) return builder_.wrong(call, "sort by time");
     if (call.f.empty()) return builder_.wrong(call, record_.missing("op"));
     if (is_blank(start)) return builder_.wrong(start, "this operation has no start");
+    // The number of calls so far is a unique ID, which pairs the call with its end after sorting.
     call.id = builder_.log().store->keep(fmt::to_string(builder_.calls()));
     LoggedEvent end = call;
     const Datum* ended = record_.take({"end", "return", "complete", "finish", "end_time"});
@@ -161,6 +164,7 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
         return builder_.wrong(call,
                               record_.missing("end") + ". If there was no answer, write null");
     if (auto problem = take_time(&start, call)) return problem;
+    // An operation that didn't succeed may have no end time, so its end gets the time of its start.
     if (auto problem = take_time(end.type == EventType::ok ? ended : &start, end)) return problem;
     if (!end.has_time)
         return builder_.wrong(
@@ -171,6 +175,7 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
                               "with all their digits, in one unit, and with their zones",
                               end.time_text, call.time_text));
     if (auto problem = take_result(end)) return problem;
+    // A read's value is its result. `end` has its own copy, and the call must not have one.
     if (is_read_operation(call.f)) call.value = Datum();
     if (auto problem = add(call)) return problem;
     return add(end);
@@ -184,6 +189,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* outcome =
         record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
     if (is_given(outcome)) {
+        // No operation can end as `invoke`, so that also stands for an unknown word.
         end.type = type_of(*outcome).value_or(EventType::invoke);
         if (end.type == EventType::invoke)
             return builder_.wrong(
@@ -197,6 +203,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* error = record_.take({"error", "err"});
     const bool has_error = is_error(error);
     if (has_error && end.type == EventType::ok) {
+        // With --field ok=TEXT, the user has said that this error is an answer.
         const std::optional<EventType> type_in_error =
             error->is_word() ? type_of(*error) : std::nullopt;
         end.type = type_in_error == EventType::ok ? EventType::ok : EventType::info;
@@ -219,6 +226,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
 // Stores in `end` what a successful operation returned: the value of a read, or whether a cas has
 // swapped. A result such as "fail" may really be the outcome, which makes a violation doubtful.
 std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
+    // An end event need not repeat its operation's name. With an empty `f`, it may be of any kind.
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
     const Datum* result = record_.take({"output.value", "result.value"});
@@ -250,6 +258,7 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         else if (!may_be_read)
             builder_.ignore({Ignored::Kind::field, "result"}, end.line);
     }
+    // A blank result must not replace a value that the record has in another field.
     if (may_be_read && result != nullptr && (is_given(result) || is_blank(end.value))) {
         end.value = *result;
         end.has_value = true;

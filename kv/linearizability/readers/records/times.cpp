@@ -23,9 +23,11 @@ std::optional<ExactTime> exact_time(const Datum& datum) {
     // Remove the point and, in a date, the six digits that `date` already includes.
     constexpr std::size_t digits_of_microseconds = 6;
     fraction.erase(0, date ? 1 + digits_of_microseconds : 1);
+    // Without trailing zeros, two fractions compare as strings just as they do as numbers.
     fraction.erase(fraction.find_last_not_of('0') + 1);
     if (date) return ExactTime{*date, fraction};
     std::int64_t whole = 0;
+    // INT64_MIN is refused because `whole - 1` below would overflow.
     if (!is_json_number(text) || text.find_first_of("eE") != std::string::npos ||
         std::from_chars(text.data(), text.data() + point, whole).ec != std::errc() ||
         whole == INT64_MIN)
@@ -33,6 +35,7 @@ std::optional<ExactTime> exact_time(const Datum& datum) {
     if (!text.starts_with('-') || fraction.empty()) return ExactTime{whole, fraction};
     // Make the fraction of a negative time positive: -1.25 becomes -2 + 0.75.
     for (char& digit : fraction) digit = static_cast<char>('0' + '9' - digit);
+    // The last digit wasn't 0, so it is now at most 8, and adding 1 can't carry.
     ++fraction.back();
     return ExactTime{whole - 1, fraction};
 }
@@ -58,6 +61,7 @@ std::optional<std::int64_t> take_date(std::string_view& text) {
         return std::nullopt;
     const auto date = std::chrono::year(static_cast<int>(year)) / std::chrono::month(month) /
                       std::chrono::day(day);
+    // A leap second has the number 60.
     if (!date.ok() || year < 1970 || year > 2199 || hour > 23 || minute > 59 || second > 60)
         return std::nullopt;
     const std::int64_t days = std::chrono::sys_days(date).time_since_epoch().count();
@@ -71,6 +75,7 @@ std::optional<std::int64_t> take_date(std::string_view& text) {
     if (skip("Zz") || !skip("+-")) return time;
     if (!read(hour, 2)) return std::nullopt;
     skip(":");
+    // The minutes are optional: after "+01", read() sets them to 0.
     read(minute, 2);
     return time + (hour * 60 + minute) * minute_of_zone;
 }
