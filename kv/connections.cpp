@@ -14,7 +14,10 @@ Connections::Arrival Connections::arrive(const Command& command, std::uint64_t i
                           {command.op, command.attempt, ReplyStatus::unknown, {}, 0, 0, nobody}};
     if (number < latest.number) return {};
     if (number == latest.number) {
-        if (latest.id == raft::ProposalId{}) return {};
+        const bool was_withdrawn = latest.id == raft::ProposalId{};
+        if (was_withdrawn) return {};
+        // While the server still works on the attempt, `latest.answered` is nullopt, so the
+        // duplicate is dropped.
         return {.duplicate_reply =
                     incarnation == latest.incarnation ? latest.answered : unanswered};
     }

@@ -12,7 +12,9 @@ void Replica::pass_to_own_state(const Command& command) {
         settings_.connections->arrive(command, machine_.incarnation());
     if (duplicate_reply)
         answer(duplicate_reply->client, duplicate_reply->reply, duplicate_reply->kind);
+    // Without an ID, the request is a duplicate, is outdated, or was withdrawn.
     if (id == raft::ProposalId{}) return;
+    // The table is in the order of OperationKind.
     constexpr std::uint32_t kinds[] = {WW_GET, WW_PUT, WW_DELETE, WW_APPEND, WW_CAS};
     const auto field = [](std::string_view text) { return ww_bytes{text.data(), text.size()}; };
     const Bytes request =

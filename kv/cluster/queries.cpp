@@ -90,6 +90,8 @@ bool Cluster::is_converged() const {
     const ServerView& leader_view = view(*leading);
     const auto has_caught_up = [&](const ServerView& member) {
         if (settings_.traits.hides_log) return member.applied == leader_view.committed;
+        // A follower may keep further entries from an earlier leader, because an idle leader sends
+        // none that would replace them.
         if (is_idle)
             return member.term_at(leader_view.last) == leader_view.term_at(leader_view.last) &&
                    member.applied >= leader_view.applied;

@@ -33,10 +33,11 @@ std::string sentence(const KnowledgeClaim& claim) {
                                  ? "the leader of"
                                  : fmt::format("a {} in", spaced(raft::name_of(claim.role)));
     const std::string vote = vote_clause(claim);
-    std::string text = fmt::format("{} {} term {}{}. Its log {}",
-                                   claim.at == claim.seq ? "At that point, " + node + " was"
-                                                         : "Until then, " + node + " had been",
-                                   role, claim.term.value, vote, log_phrase(claim.log));
+    // The state is the one after the event `claim.at`, which is the action or an earlier event.
+    const std::string opening = claim.at == claim.seq ? "At that point, " + node + " was"
+                                                      : "Until then, " + node + " had been";
+    std::string text = fmt::format("{} {} term {}{}. Its log {}", opening, role, claim.term.value,
+                                   vote, log_phrase(claim.log));
     if (!claim.log.empty()) {
         const bool is_durable = claim.durable == claim.log.back().last.index;
         text +=

@@ -34,6 +34,7 @@ Configuration first_configuration(const sim::Trace& trace) {
 // never be. So it is no longer pending.
 bool Membership::follow(const raft::Observation& observation, const ServerView& view) {
     if (is_log_hidden_) return follow_hidden(observation);
+    // After a restart, used_by() returns the first configuration until the server reports another.
     if (observation.kind == ObservationKind::recovered) used_.erase(observation.node);
     // n3 appends a configuration as entry 5, and loses it in a crash before it has sent it. If it
     // resumes its term, its next entry has the same ID.
@@ -62,6 +63,8 @@ bool Membership::follow(const raft::Observation& observation, const ServerView& 
     for (; !pending_.empty() && pending_.begin()->first <= last_commit_;
          pending_.erase(pending_.begin())) {
         const auto& [id, configuration] = *pending_.begin();
+        // The configuration is committed only if its entry is in this server's committed log.
+        // Otherwise, it is just dropped.
         if (id.index <= view.committed && view.term_at(id.index) == id.term)
             committed_ = {id, configuration};
     }

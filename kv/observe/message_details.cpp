@@ -35,6 +35,8 @@ void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
     if (!message.content) return;
     const raft::MessageContent& content = *message.content;
     if (message.is_retransmission) details.add(retransmission, 1);
+    // A fetch has the kind append_entries_reply. last_term_of_fetch() recognizes it by this detail,
+    // so a real reply must never get one.
     if (message.promise.is_fetch) {
         details.add(last_term, content.last_term.value);
         return;
@@ -57,6 +59,7 @@ void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
         case MessageKind::append_entries_reply:
             add_answer(content.refusal, MessageOutcome::accepted, MessageOutcome::rejected,
                        details);
+            // In a reply, `entry` is the follower's hint about where the leader should go on.
             if (content.entry.index.value != 0) details.add(next_index, content.entry.index.value);
             if (content.entry.term.value != 0) details.add(conflict_term, content.entry.term.value);
             break;
