@@ -48,8 +48,9 @@ std::optional<Applier::Mismatch> Applier::find_entry(RecordedCall::Applying& app
 // the same bytes. The index 0 from the adapter means whichever command is next.
 std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log,
                                                         RecordedCall::Applying& applying) {
-    const Index expected = next(skip_non_commands(
-        log, applying.index == 0 ? log.last().index : previous({applying.index})));
+    // An adapter doesn't mention entries without a command, so skip those, but not past its index.
+    const Index skip_limit = applying.index == 0 ? log.last().index : previous({applying.index});
+    const Index expected = next(skip_non_commands(log, skip_limit));
     const Index index = applying.index == 0 ? expected : Index{applying.index};
     if (index != expected)
         return Mismatch{"out_of_order", fmt::format("it applied the command at index {}, but the "
@@ -71,6 +72,7 @@ std::optional<Applier::Mismatch> Applier::find_entry_in(const Log& log,
                         fmt::format("it applied {} bytes at index {}, which are not the {} bytes "
                                     "of the entry that it saved there",
                                     command.size(), index.value, saved.size())};
+    // `applying.entries` is a range of `call.applied`: the skipped entries, and then the command.
     applying.entries = apply_non_commands_up_to(log, previous(index));
     context_.call.applied.push_back({{entry.term, index}, entry.kind, applying.command});
     ++applying.entries.end;
@@ -141,6 +143,8 @@ ByteView Applier::state_at(Index index) {
     CHECK(index >= std::max({last_command_, log.base().index, Index{1}}),
           "it has already applied more than index {}", index.value);
     CHECK(context_.machine != nullptr, "there is no state machine");
+    // Collect what the current call has done so far. A restore replaces the whole state, so the
+    // entries before it no longer count.
     std::optional<Restore> restore;
     std::vector<Committed> entries;
     for (const RecordedCall::Action& action : context_.call.actions) {
@@ -157,6 +161,7 @@ ByteView Applier::state_at(Index index) {
     }
     const StateMachine::State state = context_.machine->state_after(restore, entries);
     offered_snapshot_ = std::max(offered_snapshot_, index);
+    // The result is only a view, so a member keeps the bytes alive until the next call.
     last_state_copy_ =
         SealedState::seal({index, state.bytes, state.hash}, log, configurations_.at(index).id);
     return last_state_copy_.bytes();
