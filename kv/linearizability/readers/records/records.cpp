@@ -72,7 +72,7 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
 // Sets the key and the value of `event` from the record. People call these fields by several names,
 // and Porcupine nests them in "Input". The value of a cas becomes the pair [expected new].
 void RecordReader::take_argument(LoggedEvent& event) {
-    // Look beside the operation's name first (`Reach::home`), and only then in nested maps.
+    // Look in the outermost map first (`Reach::home`), and only then in nested maps.
     const Datum* key = record_.take({"key", "k"}, FieldFinder::Reach::home);
     const Datum* value = record_.take({"value", "v"}, FieldFinder::Reach::home);
     if (key == nullptr) key = record_.take({"input.key", "key"});
