@@ -89,6 +89,7 @@ inline Start start_of(const ww_start& from, const std::vector<ww_option>& option
                 milliseconds(from.heartbeat_interval_ms),
                 from.pre_vote != 0,
                 from.check_quorum != 0};
+    // `from` has only the options' values, in the order in which `options` declares them.
     for (std::size_t i = 0; i < options.size(); ++i)
         start.options[options[i].name] = from.options[i];
     start.disk = {from.term, from.voted_for, from.first_index};
@@ -135,6 +136,7 @@ class Instance {
     // Asks the server for its status, and fills in `out`. The lists in `out` point into `status_`,
     // so they stay valid until the next report.
     void report(ww_status& out) {
+        // `server_` is empty if its constructor has thrown. The cast allows a private status().
         if (server_) guarded([&] { status_ = static_cast<Server&>(*server_).status(); });
         // Whitewater reads one number for each member, so a list of another length is dropped.
         const std::size_t members =
@@ -212,6 +214,7 @@ template <class Mine>
 const ww_raft* describe(const Raft& description) {
     using Instance = internal::Instance<Mine>;
     static Raft kept = description;
+    // A decoder splits what is written to sockets, so a Raft that has one uses streams.
     if (kept.decode != nullptr || kept.decode_with_inbox != nullptr)
         kept.supports |= WW_SUPPORTS_STREAMS;
 #ifdef WHITEWATER_THREADS
@@ -239,7 +242,7 @@ const ww_raft* describe(const Raft& description) {
         raft.bootstrap_entry = [](const ww_member* members, std::uint32_t count) {
             static Entry entry;  // Whitewater reads its bytes after this call
             entry = kept.bootstrap_entry({members, members + count});
-            entry.term = 1;
+            entry.term = 1;  // whitewater.h requires entry 1 of term 1
             return internal::entry_of(entry);
         };
     return &raft;

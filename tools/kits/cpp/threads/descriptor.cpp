@@ -114,7 +114,7 @@ long control_descriptor(const SystemCall& call) {
         case F_SETLK:  // such a lock only keeps out other processes, and the server has none
         case F_SETLKW:
             return 0;
-        case F_GETLK:
+        case F_GETLK:  // so nobody else ever holds one
             call.pointer<struct flock>(2)->l_type = F_UNLCK;
             return 0;
         default:

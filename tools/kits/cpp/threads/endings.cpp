@@ -106,10 +106,12 @@ void check_for_deadlock(const pthread_mutex_t* mutex) {
     // An earlier check would have ended the run at any other cycle, so this walk ends.
     for (Thread* owner = owner_of(mutex); owner != scheduler().running();
          owner = owner_of(owner->wanted_mutex)) {
+        // The chain ends at a thread that wants no mutex, or at a mutex without a living owner.
         if (owner == nullptr) return;
         cycle.push_back(owner);
     }
     scheduler().stop_interrupting();
+    // crash() reports only the running thread's stack, so log those of the other threads first.
     for (Thread* owner : cycle) {
         const std::string line = "its owner waits in " + joined(scheduler().stack_of(*owner));
         scheduler().harness()->log(scheduler().harness(), line.c_str());

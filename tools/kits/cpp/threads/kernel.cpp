@@ -117,12 +117,14 @@ void replace_fast_call(std::string_view name, FastCall replacement) {
     if (image == nullptr) return;
     const auto& header = *reinterpret_cast<const Elf64_Ehdr*>(image);
     const auto* const sections = reinterpret_cast<const Elf64_Shdr*>(image + header.e_shoff);
+    // The table of sections lies behind the code, so this size covers all the functions.
     const long size = as_argument(sections + header.e_shnum) - as_argument(image);
     constexpr long everything = PROT_READ | PROT_WRITE | PROT_EXEC;
     if (call_kernel({SYS_mprotect, {as_argument(image), size, everything}}) != 0) return;
     for (const Elf64_Shdr* table = sections; table != sections + header.e_shnum; ++table) {
         if (table->sh_type != SHT_DYNSYM) continue;
         const auto* const symbols = reinterpret_cast<const Elf64_Sym*>(image + table->sh_offset);
+        // `sh_link` is the number of the section that holds the symbols' names.
         const char* const names = image + sections[table->sh_link].sh_offset;
         for (std::size_t i = 0; i < table->sh_size / sizeof *symbols; ++i)
             if (name == names + symbols[i].st_name)

@@ -64,6 +64,7 @@ class Boot {
                     start_.drift_bound_ppm, start_.batch, start_.inflight, start_.chunk);
         keys_.resize(frame_.number());
         for (ww_key& key : keys_) frame_.read(key.key, key.value);
+        // `values_` gets its final size first, because `options_` points into its strings.
         values_.resize(frame_.number());
         for (std::string& option_value : values_) {
             option_value = internal::text_of(frame_.bytes());
@@ -105,11 +106,12 @@ void handle_event(FrameReader& frame, ThreadedServer& server) {
     if (event.kind == WW_CHANGE_MEMBERS || event.kind == WW_CHANGE_STEP) {
         const auto* const wide = static_cast<const char*>(event.data.data);
         narrow.resize(event.data.size / sizeof(std::uint64_t) - 1);  // the first is their count
+        // Both are little-endian, so the first four bytes of a number are its lower half.
         for (std::size_t i = 0; i < narrow.size(); ++i)
             std::memcpy(&narrow[i], wide + (i + 1) * sizeof(std::uint64_t), sizeof narrow[i]);
         event.data = {narrow.data(), narrow.size() * sizeof narrow[0]};
     }
-    note_progress();
+    note_progress();  // or the time of many events would add up to an "endless loop"
     if (event.kind == WW_STREAM_WRITE) add_to_inbox(event);
     server.step(event);
     write_status('D', server.status());
@@ -150,10 +152,11 @@ Pace pace_for(const Raft& description, const ww_start& start) {
 [[noreturn]] void serve(const ww_raft& raft) {
     if (raft.quorum_count != 0 || (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
         exit_program("with threads, the kit has no files, own state, or quorums");
-    const FrameReader hello;
+    const FrameReader hello;  // waits for Whitewater's first frame, whose contents aren't needed
     write_hello(raft);
     const Boot boot(await_boot(raft));
     ww_harness harness = harness_for(boot.start());
+    // An adapter in C doesn't call ww::describe(), so it has no description of its own.
     static const Raft plain_c{raft.name, raft.version, raft.supports};
     const Raft& description = internal::description == nullptr ? plain_c : *internal::description;
     scheduler().begin(&harness, boot.start(), pace_for(description, boot.start()));
@@ -162,7 +165,7 @@ Pace pace_for(const Raft& description, const ww_start& start) {
     watch_for_crashes();
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
     ww_start start = boot.start();
-    start.now_us = scheduler().now();
+    start.now_us = scheduler().now();  // the server's clock may run at another pace
     ThreadedServer server(raft, harness, start);
     write_status('D', server.status());
     for (;;) {

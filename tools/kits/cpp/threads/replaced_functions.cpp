@@ -182,6 +182,8 @@ extern "C" {
         // The C library keeps the top of a stack, which is null unless the caller has provided one.
         const bool has_own_stack = reinterpret_cast<std::uintptr_t>(bottom) + size != 0;
         enlarged = *wanted;
+        // The size 0 stands for the default, which is large enough. The caller's own stack can't
+        // grow.
         if (size != 0 && !has_own_stack) pthread_attr_setstacksize(&enlarged, size + room_for_kit);
         wanted = &enlarged;
     }

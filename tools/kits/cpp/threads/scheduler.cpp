@@ -125,8 +125,10 @@ bool Scheduler::block(const void* object, Instant deadline) {
     // A loop that polls under a mutex waits for that mutex now and then, but it still polls.
     if (caller.wanted_mutex == nullptr) caller.busy_places = 0;
     switch_to_driver();
+    // The driver has picked this thread again, so it is runnable until it next blocks.
     caller.runs_at = 0;
-    return std::exchange(caller.waits_for, nullptr) != object;
+    const bool was_woken = std::exchange(caller.waits_for, nullptr) != object;
+    return was_woken;
 }
 
 long Scheduler::wake(const void* object, long most) {
@@ -212,7 +214,7 @@ void Scheduler::stall(const void* place) {
     // Name the place even if the run isn't recorded, or the heap would differ from that of a
     // replay.
     const std::vector<std::string> names = [] {
-        const Uninterrupted whole;
+        const Uninterrupted whole;  // the unwinder takes locks, which must not switch threads
         return internal::functions_on_stack(1);
     }();
     harness_->stall(harness_, pace_.to_outside(duration),

@@ -169,7 +169,9 @@ class Socket final : public PortHolder {
 // Sends each complete message that the program has written, and keeps the rest. The adapter's
 // decode() finds where a message ends and what it says, so that faults and checks can see it.
 void Socket::send_whole_messages() {
-    constexpr std::uint64_t longest_pause = 1'000'000;
+    constexpr std::uint64_t longest_pause = 1'000'000;  // in microseconds
+    // A stream within this server has the peer 0. Whitewater never sees its bytes, so they need no
+    // decoding. Without a decoder, all unsent bytes leave as one message.
     const auto decode = stream_.peer == 0 ? nullptr : network().description->decode;
     const Uninterrupted whole;  // or another thread might write meanwhile
     for (; !unsent_.empty(); unsent_since_ = scheduler().now()) {
@@ -230,19 +232,24 @@ long Socket::connect(const SystemCall& call) {
     if (const long error = read_address(call, remote)) return error;
     if (phase_ == Phase::dialing) return after_retry(-EALREADY);
     const bool was_unreported = std::exchange(is_dial_unreported_, false);
+    // After EINPROGRESS, the first call that finds the dial finished gets its result: 0 here, or
+    // `error_` below. Only later calls get EISCONN.
     if (phase_ == Phase::open && was_unreported) return 0;
     if (phase_ == Phase::open || is_listening) return -EISCONN;
     if (error_ != 0) return -std::exchange(error_, 0);
     if (remote.host == INADDR_ANY) remote.host = INADDR_LOOPBACK;
     const ServerId self = network().self;
+    // Server n3 has the address 10.0.0.3. An address below that network wraps around to a huge ID.
     const ServerId peer = remote.is_loopback() ? self : remote.host - network_of_servers;
     constexpr ServerId last_host = 254;  // of the servers' network
     if (peer != self && (peer == 0 || peer > last_host)) return -ENETUNREACH;
+    // `self` is 0 before the server boots, as in a global constructor. `description` is null then.
     if (peer != self && (self == 0 || (network().description->supports & WW_SUPPORTS_STREAMS) == 0))
         refuse(
             "it dials another server; give ww::Raft a function `decode`, or WW_SUPPORTS_STREAMS");
     dial(remote, peer == self ? 0 : peer);
     if (is_blocking()) await_end_of_dial();
+    // A blocking socket is still dialing only if its SO_SNDTIMEO has expired.
     is_dial_unreported_ = !is_blocking() || phase_ == Phase::dialing;
     if (is_dial_unreported_) return -EINPROGRESS;
     return phase_ == Phase::open ? 0 : after_retry(-std::exchange(error_, 0));
@@ -257,10 +264,11 @@ void Socket::dial(Address remote, ServerId peer) {
     remote_ = remote;
     phase_ = Phase::dialing;
     has_input_ended_ = has_shut_write_ = false;
-    stream_ = {++network().last_stream, peer, true};
+    stream_ = {++network().last_stream, peer, /*is_dialed=*/true};
     network().streams[stream_.id] = this;
     const Dial addresses{local, remote_};
     act_on(stream_, WW_STREAM_CONNECT, {0, {}, internal::text_of({&addresses, sizeof addresses})});
+    // Within one server, act_on() delivers at once, so a refusal has already set `error_`.
     if (remote.is_loopback() && error_ != 0)
         warn(
             "it dials a port of its own 127.0.0.1 at which nobody listens; if it means another "
@@ -285,11 +293,13 @@ long Socket::shut_down(int how) {
         phase_ = Phase::ended;
     } else if (phase_ == Phase::dialing) {  // this is how one thread cancels another's connect()
         act_on(stream_, WW_STREAM_RESET);
+        // End this side, too. That sets ECONNREFUSED, but the peer hasn't refused anything.
         receive({sizeof(ww_event), WW_STREAM_RESET});
         error_ = ECONNRESET;
     } else if (phase_ != Phase::open) {
         return -ENOTCONN;
     } else if (how != SHUT_RD && !std::exchange(has_shut_write_, true)) {
+        // No later write can complete this message, so it leaves without being decoded.
         if (!unsent_.empty()) act_on(stream_, WW_STREAM_WRITE, {0, MessageKind::other, unsent_});
         act_on(stream_, WW_STREAM_CLOSE);
     }
@@ -315,6 +325,7 @@ long Socket::tell_address(Address address, const SystemCall& call) const {
 // Answers getsockopt(). The options that describe this socket's state are answered here, and those
 // that a program can set by `options`.
 long Socket::tell_option(const SystemCall& call) {
+    // The arguments begin with (socket, level, option).
     if (call.integer(1) != SOL_SOCKET) return options.tell(call);
     const auto give = [&call](int value) { return give_option(bytes_in(value), call); };
     switch (call.integer(2)) {
@@ -354,7 +365,7 @@ std::optional<long> Socket::answer(const SystemCall& call) {
             return phase_ == Phase::open ? tell_address(remote_, call) : -ENOTCONN;
         case SYS_setsockopt: {
             const long result = options.set(call);
-            longest_wait = options.timeout(SO_RCVTIMEO);
+            longest_wait = options.timeout(SO_RCVTIMEO);  // for await_input()
             return result;
         }
         case SYS_getsockopt:

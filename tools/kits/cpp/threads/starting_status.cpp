@@ -48,7 +48,7 @@ void StartingStatus::sends(const ww_message& message) {
 // Updates the inferred role of a server whose constructor hasn't returned, after it has done what a
 // leader may do. If no peer has spoken yet, it must lead. Otherwise, its role is unknown.
 void StartingStatus::may_lead() {
-    if (status_.role != WW_FOLLOWER) return;
+    if (status_.role != WW_FOLLOWER) return;  // an earlier act has already decided the role
     status_.term = saved_term_;   // it acts in this term, and an older one would mean a follower
     if (!has_heard_from_peer_) {  // so it needs no other vote, and has written its entries itself
         status_.role = WW_LEADER;

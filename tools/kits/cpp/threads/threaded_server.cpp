@@ -25,6 +25,8 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
     };
     inner_.report = [](ww_harness*) {};  // the status is read at each switch of threads
     status_ = starting_.status();
+    // The server's constructor may block, even beyond this call. Handlers in deliver() wait for
+    // `server_` meanwhile.
     run_in_thread([this, &start] {
         starting_.begin_constructor();
         server_ = raft_.start(&inner_, &start);
@@ -39,6 +41,8 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
 void ThreadedServer::step(const ww_event& event) {
     scheduler().advance_to(scheduler().pace().to_inside(event.now_us));
     if (event.kind == WW_STREAM_WRITE) starting_.hears_from_peer();
+    // All kinds from WW_STREAM_CONNECT on concern a stream. WW_PEER_ENDED needs no handler, because
+    // each stream to that peer gets a WW_STREAM_RESET of its own.
     if (event.kind == WW_SAVED)
         on_saved(event.id);
     else if (event.kind >= WW_STREAM_CONNECT)
@@ -77,6 +81,8 @@ ThreadedServer::Line* ThreadedServer::line_for(const ww_event& event) {
 void ThreadedServer::deliver(const ww_event& event) {
     Line* const line = line_for(event);
     const std::uint64_t earlier = line == nullptr ? 0 : line->delivered++;
+    // The thread may run during a later event, so it needs its own copy of the data, and takes the
+    // time only when the handler begins.
     run_in_thread(
         [this, line, earlier, copy = event, data = internal::text_of(event.data)]() mutable {
             while (server_ == nullptr) scheduler().block(&server_);

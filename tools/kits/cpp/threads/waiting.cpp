@@ -74,6 +74,8 @@ class Epoll final : public Descriptor {
         if (!watched->can_be_watched()) return -EPERM;
         if (watched.get() == this) return -EINVAL;
         if (operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD) return -EINVAL;
+        // The number alone isn't enough. After a close, it may name another descriptor, while a
+        // duplicate keeps the old watch alive.
         const auto existing =
             std::find_if(watches_.begin(), watches_.end(), [&](const Watch& watch) {
                 return watch.number == number && watch.descriptor.lock() == watched;
@@ -84,7 +86,7 @@ class Epoll final : public Descriptor {
         if (operation == EPOLL_CTL_ADD) watches_.push_back({number, watched, *wanted});
         if (operation == EPOLL_CTL_MOD) *existing = {number, watched, *wanted};
         if (operation == EPOLL_CTL_DEL) watches_.erase(existing);
-        note_change();
+        note_change();  // a thread in epoll_wait() must look again, because the watch may be ready
         return 0;
     }
 
@@ -182,6 +184,7 @@ long poll_for_duration(const SystemCall& call) {
 // Answers pselect() by polling each descriptor in its sets. As on Linux, it leaves only the ready
 // ones in the sets, and writes the remaining time back.
 long wait_in_select(const SystemCall& call) {
+    // The arguments are (number of descriptors, three sets, timeout). A null timeout means never.
     auto* const duration = call.pointer<timespec>(4);
     if (call.integer(0) < 0 || !is_valid(duration)) return -EINVAL;
     std::vector<Selected> selected = selected_by(call);
@@ -192,6 +195,7 @@ long wait_in_select(const SystemCall& call) {
         long count = 0;
         for (Selected& bit : selected) {
             const std::uint32_t events = poll_one(bit.request, wake_up);
+            // poll_one() always reports errors and hang-ups, but not every set counts them.
             bit.request.revents = static_cast<short>(events & bit.request.events);
             if (bit.request.revents != 0) ++count;
         }

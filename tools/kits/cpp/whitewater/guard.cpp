@@ -140,6 +140,8 @@ long refuse_clone(const TrappedCall& call) {
     const greg_t trapped_instruction = instruction;
     const greg_t trapped_stack = stack;
     const auto offset = static_cast<std::uintptr_t>(instruction - reinterpret_cast<greg_t>(&clone));
+    // Pop the return address only if the call came from the C library's clone(), and not, for
+    // example, from syscall(). An address before clone() wraps around to a huge offset.
     if (offset < size_of_clone) {
         instruction = *reinterpret_cast<const greg_t*>(stack);
         stack += sizeof(greg_t);
@@ -184,6 +186,8 @@ std::optional<long> error_for(const TrappedCall& call) {
 // Makes a trapped call for the adapter, and returns its result as the kernel would. It keeps the
 // adapter from handling or blocking SIGSYS, because the trap depends on that signal.
 long pass_on(const TrappedCall& call) {
+    // For sigaction(), the second argument points to the new action. That belongs to the adapter,
+    // so SIGSYS is removed from the mask of a copy.
     long second = call.argument(1);
     KernelSignalAction action{};
     if (call.number == SYS_rt_sigaction && second != 0) {
@@ -219,12 +223,14 @@ bool ends_or_sleeps(long number) {
 // the call or makes it, and puts the result into RAX, where the adapter expects it. For a call that
 // can't be made here, it steps back to the instruction, which then runs again without the trap.
 void on_trapped_call(int /*signal*/, siginfo_t* info, void* context) {
-    is_trapping = Trapping::off;
+    is_trapping = Trapping::off;  // or this handler's own calls would be trapped, too
     const TrappedCall call{info->si_syscall, *static_cast<ucontext_t*>(context)};
     greg_t* const registers = call.context.uc_mcontext.gregs;
+    // After a refusal, a library may abort, exit, or sleep before it retries, which would look like
+    // its own crash or hang. Without an earlier refusal, abandon_refused_call() just returns.
     if (ends_or_sleeps(call.number)) abandon_refused_call();
     if (needs_own_stack(call.number)) {
-        constexpr greg_t size_of_instruction = 2;
+        constexpr greg_t size_of_instruction = 2;  // of `syscall`
         registers[REG_RAX] = call.number;
         registers[REG_RIP] -= size_of_instruction;
         return;
@@ -265,6 +271,7 @@ void refuse_fork() {
 void prepare_guard() {
     static const bool is_unwanted = is_under_tool();
     if (is_unwanted) return;
+    // This is static so that only the first start registers the function. A fork inherits it.
     [[maybe_unused]] static const int registered = pthread_atfork(refuse_fork, nullptr, nullptr);
 
     struct sigaction action {};
@@ -278,7 +285,7 @@ void prepare_guard() {
     constexpr unsigned long size_of_restorer = 16;
     constexpr int set_syscall_user_dispatch = 59;  // older headers lack it
     constexpr unsigned long enable = 1;
-    sigaction(SIGSYS, nullptr, &action);
+    sigaction(SIGSYS, nullptr, &action);  // fills in `sa_restorer`, the address of that function
     prctl(set_syscall_user_dispatch, enable, action.sa_restorer, size_of_restorer, &is_trapping);
 }
 

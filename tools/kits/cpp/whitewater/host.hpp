@@ -40,7 +40,7 @@ inline ww_entry entry_of(const Entry& entry) {
     return {entry.term, static_cast<std::uint32_t>(entry.kind), entry.tag, bytes_of(entry.data)};
 }
 
-// The result refers to the data of `message`.
+// Returns the message in the form of whitewater.h. The result points into `message.data`.
 inline ww_message message_of(const Message& message) {
     ww_message sent{};
     sent.struct_size = sizeof sent;

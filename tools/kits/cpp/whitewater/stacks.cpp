@@ -25,6 +25,7 @@ const char* symbol_at(Elf64_Addr address) {
         for (const Elf64_Sym* symbol = first; symbol != end; ++symbol) {
             // For an address before the symbol, this wraps around to a huge number.
             const Elf64_Addr offset_in_symbol = address - file.loaded_at - symbol->st_value;
+            // `sh_link` is the number of the section that holds the symbols' names.
             if (offset_in_symbol < symbol->st_size)
                 return program + sections[table->sh_link].sh_offset + symbol->st_name;
         }
@@ -35,7 +36,7 @@ const char* symbol_at(Elf64_Addr address) {
 // Turns "void a::b<int>(int) const" into "a::b", and a lambda into its function and "{lambda#1}".
 std::string plain_name(const std::string& signature) {
     std::string name;
-    int depth = 0;
+    int depth = 0;  // of brackets, whose contents are dropped
     for (const char c : signature.substr(0, signature.find(" ["))) {  // such as " [clone .cold]"
         // The rest of an operator's name may have spaces and single brackets.
         if (name.size() >= 10 && name.compare(name.size() - 10, 10, "::operator") == 0) break;
@@ -81,8 +82,10 @@ Stack functions_on_stack(std::size_t most) {
         Walk& progress = *static_cast<Walk*>(argument);
         int is_exact = 0;  // otherwise, it is the address after a call
         const Elf64_Addr address = _Unwind_GetIPInfo(frame, &is_exact);
+        // A call may be its function's last instruction, so step back into the call.
         const std::string& name = name_at(address - (is_exact != 0 ? 0 : 1));
         if (tells_place(name)) progress.names.push_back(name);
+        // _URC_NO_REASON tells the unwinder to go on with the next frame.
         return progress.names.size() < progress.most ? _URC_NO_REASON : _URC_END_OF_STACK;
     };
     _Unwind_Backtrace(visit, &walk);
@@ -94,6 +97,7 @@ Stack functions_on_stack(std::size_t most) {
 // "std::thread::_Invoker<std::tuple<Raft::start()::{lambda()#1}".
 std::string inlined_function_of_thread() {
     const auto visit = [](_Unwind_Context* frame, void* result) {
+        // The frame has the address after a call, which may already lie in the next function.
         const char* const symbol = symbol_at(_Unwind_GetIP(frame) - 1);
         const std::string signature = symbol == nullptr ? "" : demangled(symbol);
         const std::string opening = "std::thread::_Invoker<std::tuple<";
@@ -101,7 +105,7 @@ std::string inlined_function_of_thread() {
         if (invoker == std::string::npos) return _URC_NO_REASON;
         const std::string arguments = signature.substr(invoker + opening.size());
         const std::size_t end_of_lambda = arguments.find('}');
-        if (end_of_lambda == std::string::npos) return _URC_NO_REASON;
+        if (end_of_lambda == std::string::npos) return _URC_NO_REASON;  // not a lambda
         *static_cast<std::string*>(result) = plain_name(arguments.substr(0, end_of_lambda + 1));
         return _URC_END_OF_STACK;
     };

@@ -68,6 +68,8 @@ long send_signal(int signal, int thread) {
     if (signal == SIGABRT) crash("abort", last_printed_line());  // that is usually the reason
     const bool is_crash = is_default(signal) && (signs_of_crash & set_with(signal)) != 0;
     if (is_crash) crash("signal", strsignal(signal));
+    // A signal for another thread, or a blocked one, would have to stay pending. Neither crash()
+    // nor refuse_call() returns.
     const std::string purpose = "to send signal " + std::to_string(signal);
     if (thread != id_of_running_thread()) refuse_call(purpose + " to another thread");
     if (is_blocked(signal)) refuse_call(purpose + " while that is blocked");
@@ -105,6 +107,7 @@ long set_signal_action(const SystemCall& call) {
 
 // Answers sigprocmask(). It changes only the simulated mask, so the kit's own signals still arrive.
 long set_signal_mask(const SystemCall& call) {
+    // The arguments are (how, new mask, old mask), and either mask may be null.
     const SignalSet before = blocked_signals;
     if (const auto* const given = call.pointer<const SignalSet>(1)) {
         const int how = call.integer(0);

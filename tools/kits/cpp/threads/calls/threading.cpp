@@ -61,6 +61,7 @@ void abandon_robust_mutexes() {
 // Answers FUTEX_WAIT and FUTEX_WAIT_BITSET: blocks the thread until another wakes the word, unless
 // the word has already changed. The first has a relative timeout, and the second an absolute one.
 long wait_on_futex(const SystemCall& call) {
+    // The arguments are (word, operation, expected value, timeout). A null timeout means never.
     int* const word = call.pointer<int>(0);
     const auto* const time = call.pointer<const timespec>(3);
     // A thread may crash within malloc(), and then need that lock for its report. Nobody else will
@@ -69,8 +70,8 @@ long wait_on_futex(const SystemCall& call) {
     if (!is_valid(time)) return -EINVAL;
     if (*word != call.integer(2)) return -EAGAIN;
     const bool is_relative = (call.integer(1) & FUTEX_CMD_MASK) == FUTEX_WAIT;
-    const bool is_of_day = (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0;
-    const long clock = is_of_day ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+    const bool is_wall_clock = (call.integer(1) & FUTEX_CLOCK_REALTIME) != 0;
+    const long clock = is_wall_clock ? CLOCK_REALTIME : CLOCK_MONOTONIC;
     const Instant deadline = is_relative ? instant_after(time) : instant_at(clock, time);
     // A loop may retry sem_timedwait() with a deadline that has passed, and must not stop time.
     if (deadline <= scheduler().now()) return after_retry(-ETIMEDOUT);
@@ -105,11 +106,14 @@ long end_thread(const SystemCall& /*call*/) {
 long use_futex(const SystemCall& call) {
     const int operation = call.integer(1) & FUTEX_CMD_MASK;
     const bool has_bitset = operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET;
+    // The scheduler tells waiters apart only by their word, so it can't wake a subset of them.
     if (has_bitset && static_cast<unsigned>(call.integer(5)) != FUTEX_BITSET_MATCH_ANY)
         refuse_call("with a set of bits");
     if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) return wait_on_futex(call);
     if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
-        const long woken = scheduler().wake(call.pointer<int>(0), call.integer(2));
+        const int most_waiters = call.integer(2);
+        const long woken = scheduler().wake(call.pointer<int>(0), most_waiters);
+        // A thread that was just woken may run before the caller goes on, as on Linux.
         scheduler().interrupt(nullptr);
         return woken;
     }

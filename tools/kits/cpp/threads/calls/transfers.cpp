@@ -98,6 +98,8 @@ long receive(Descriptor& source, const Transfer& transfer) {
             if (total > 0 && !await_more(source, transfer)) return total;
             char* const room = static_cast<char*>(part.iov_base) + filled;
             const long count = source.read(room, part.iov_len - filled);
+            // This is the end of the input, or an error. No bytes get lost, because after the first
+            // ones, await_more() lets the loop go on only if there is input.
             if (count <= 0) return count;
             total += count;
             filled += static_cast<std::size_t>(count);
@@ -139,6 +141,7 @@ long write_to_descriptor(const SystemCall& call) {
     if (!target) return -EBADF;
     if (is_only_for_sockets(call) && target->type != S_IFSOCK) return -ENOTSOCK;
     if ((target->flags & O_ACCMODE) == O_RDONLY) return -EBADF;
+    // A descriptor may answer the whole call itself, instead of getting its bytes in write().
     if (const std::optional<long> result = target->answer(call)) return *result;
     const Transfer transfer(call);
     if (const long error = check_transfer(call, transfer)) return error;
