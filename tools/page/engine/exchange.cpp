@@ -33,9 +33,10 @@ sim::Trace trace_in(std::string_view file) {
 // Runs `work`, and returns the table through which JavaScript finds its parts in our memory. No
 // exception may reach JavaScript, so the first part holds the error, or is empty.
 PartTable answer_of(const std::function<Parts()>& work) {
+    // Both are static, because JavaScript reads them after this call, until it makes the next one.
     static Parts parts;
     static std::vector<std::uintptr_t> table;
-    parts.clear();
+    parts.clear();  // frees the last answer before `work` needs memory
     try {
         parts = work();
         parts.insert(parts.begin(), "");
@@ -44,6 +45,7 @@ PartTable answer_of(const std::function<Parts()>& work) {
     } catch (const std::exception& failure) {
         parts = {failure.what()};
     }
+    // The table has the number of parts, and then the address and the size of each.
     table = {parts.size()};
     for (const std::string& part : parts)
         table.insert(table.end(), {reinterpret_cast<std::uintptr_t>(part.data()), part.size()});

@@ -97,6 +97,7 @@ extern "C" PartTable whitewater_read() {
 extern "C" PartTable whitewater_part(std::size_t number) {
     return answer_of([&] {
         Parts parts;
+        // whitewater_read() has already read part 0, for its header.
         if (number > 0) {
             if (current->parts->is_done()) return parts;
             read_next_part();
@@ -117,6 +118,7 @@ extern "C" PartTable whitewater_part(std::size_t number) {
                                   coded(event.b),
                                   event.op.value == 0 ? 0 : wide_code(event.op.value)};
             });
+        // The second column packs the entity and the field into what trace.ts calls a slot.
         add_columns<U32, std::uint16_t, double, double>(
             parts, trace.facts, [](const sim::Fact& fact) {
                 return std::tuple{fact.seq, 256 * fact.entity.value + fact.field,
@@ -135,11 +137,13 @@ extern "C" PartTable whitewater_rest() {
         add_columns<U32, U8, double>(parts, trace.details, [](const sim::Detail& detail) {
             return std::tuple{detail.seq, detail.key, coded(detail.value)};
         });
+        // The texts stay in our memory, so the page gets only their addresses, which have 32 bits.
         add_columns<U32, U32, U32>(parts, trace.texts, [](const sim::Trace::TextOf& event_text) {
             return std::tuple{event_text.seq,
                               reinterpret_cast<std::uintptr_t>(event_text.text.data()),
                               event_text.text.size()};
         });
+        // These must come last, because coded() may have added to them above.
         add_columns<std::uint64_t>(parts, current->wide,
                                    [](auto wide) { return std::tuple{wide}; });
         return parts;

@@ -43,6 +43,7 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
     kv::Explanation explanation;
     if (mode == tools::ExplainMode::with_explanation) {
         const auto judged = tools::judge(trace, trace.scenario_file, mode);
+        // If the trace can't be judged, the report still has the run's own findings.
         if (judged) explanation = judged.value().explanation;
     }
     tools::ReplayReport report = tools::report_of(result.findings, trace, explanation);

@@ -81,10 +81,11 @@ Starts::Starts(DataDirectory& directory)
     for (const NodeId server : NodeSet::first(max_nodes)) {
         Bytes slot(Start::size);
         peers_.read(server.value * slot_size, slot);
+        // A slot that was never written, or is damaged, yields no start.
         for (const Start& start : decode_starts(slot)) latest_[server] = start;
     }
-    const Start known = latest_of(directory.manifest().server);
-    if (known.number != 0) throw refusal(known);
+    const Start own_slot = latest_of(directory.manifest().server);
+    if (own_slot.number != 0) throw refusal(own_slot);
 }
 
 void Starts::begin(AcknowledgedProgress recovered) {
@@ -132,6 +133,7 @@ void Starts::remember(NodeId server, const Start& start) {
 
 // Returns the message for a folder that is older than the start `known`, which a peer remembers.
 Refusal Starts::refusal(const Start& known) const {
+    // Either the folder lacks that start altogether, or it has the start with less progress.
     const std::string lacking =
         find(own_, known) == nullptr
             ? fmt::format("of a later start of this server, number {}", known.number)
