@@ -58,6 +58,8 @@ void load_and_describe(const std::string& file, Writer writer) {
     writer.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
     if (!loaded) return writer.blob(as_bytes(loaded.errors().front().message));
 
+    // `raft` and `options` are copies because text_fields_of() takes them as mutable. The parent
+    // uses the same function to replace the pointers.
     ww_raft raft = raft::guest::complete(*loaded.value());
     std::vector<ww_option> options(raft.options, raft.options + raft.option_count);
     write_structs(&raft, 1, writer);
@@ -91,7 +93,7 @@ Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::stri
     flush_output();  // or the child would have the same text in its buffer
     const pid_t child = ::fork();
     if (child < 0) return about(file, fmt::format("cannot load it: {}", std::strerror(errno)));
-    if (child == 0) answer_parent(file, answer.file());
+    if (child == 0) answer_parent(file, answer.file());  // never returns
     while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
     }
     const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
@@ -102,6 +104,7 @@ Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::stri
         return about("--raft", fmt::format("{} ends the process that loads it", file));
     if (outcome == LoadOutcome::refused)
         return about("--raft", std::string(as_text(reader.blob())));
+    // The file is loaded later, so its path must not depend on the working directory.
     return std::shared_ptr<DeferredObject>(
         new DeferredObject(std::filesystem::absolute(file), reader));
 }

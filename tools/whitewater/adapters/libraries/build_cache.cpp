@@ -131,16 +131,17 @@ fs::path BuildCache::end_entry(const std::string& name) const {
 void BuildCache::remove_unused() const {
     const auto oldest = fs::file_time_type::clock::now() - std::chrono::hours(14 * 24);
     std::multimap<fs::file_time_type, fs::path, std::greater<>> latest_first;
-    std::error_code is_gone;
+    std::error_code is_gone;  // another process may remove entries meanwhile
     for (const fs::directory_entry& entry : fs::directory_iterator(folder_))
         if (const auto time = entry.last_write_time(is_gone); !is_gone)
             latest_first.emplace(time, entry);
     const std::uintmax_t limit = limit_of_cache();
     std::uintmax_t bytes = 0;
     for (const auto& [time, entry] : latest_first) {
-        const bool counts = is_entry(entry);
-        if (counts) bytes += size_of_tree(entry);
-        if (time < oldest || (counts && bytes > limit)) remove_unless_in_use(entry);
+        // Locks and the builders' own folders go only by age: nothing tells when they are in use.
+        const bool is_build = is_entry(entry);
+        if (is_build) bytes += size_of_tree(entry);
+        if (time < oldest || (is_build && bytes > limit)) remove_unless_in_use(entry);
     }
 }
 

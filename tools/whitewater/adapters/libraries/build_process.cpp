@@ -125,20 +125,21 @@ std::vector<std::string> places_of_errors(std::string_view output) {
 BuildOutcome run_build_command(const std::filesystem::path& folder, const std::string& command) {
     std::array<int, 2> pipe{};
     if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
-    const PostponedSignals signals;
+    const PostponedSignals signals;  // its destructor raises a signal that has arrived meanwhile
     const pid_t shell =
         start_shell(fmt::format("cd {} && {} < /dev/null", shell_word(folder), command), pipe[1]);
     ::close(pipe[1]);
     std::string output;
-    int status = -1;
+    int status = -1;  // stays a failure if the shell doesn't start, or is terminated here
     while (shell > 0 && ::waitpid(shell, &status, WNOHANG) == 0) {
         if (postponed_signal != 0) {
             terminate_with_descendants(shell);
             break;
         }
+        // relay_output() returns at once if the build has closed its output, so don't spin then.
         if (!relay_output(pipe[0], output)) ::usleep(1'000);
     }
-    relay_output(pipe[0], output);
+    relay_output(pipe[0], output);  // what the build has printed just before its end
     ::close(pipe[0]);
     if (status == 0) return {.has_succeeded = true};
     return {.places = places_of_errors(output)};

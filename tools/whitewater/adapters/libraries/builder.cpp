@@ -71,6 +71,7 @@ std::string builder_command(const LibraryManifest& manifest,
 // checkout. Returns the hash of the built file.
 Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manifest,
                                const BuildRequest& request) {
+    // "library" is the builder's subcommand. mistake_in() has ruled out a version with a checkout.
     std::vector<std::string> arguments{"library", out};
     std::string origin = manifest.version;
     if (!request.version.empty()) {
@@ -124,6 +125,7 @@ std::optional<std::string> run_builder(const LibraryManifest& manifest,
 // builder always runs, and the entry is named after the built file.
 Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request) {
     if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
+    // Naming the default version must find the same entry of the cache as naming none.
     if (manifest.is_shipped() && without_v(request.version) == without_v(manifest.version))
         request.version.clear();
     const std::optional<std::uint64_t> sources = hash_of_sources(manifest, request);
@@ -141,7 +143,7 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
         };
         // Wait for any process that is building the same adapter, and then look in the cache again.
         if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
-        if (const auto build = cached())
+        if (const auto build = cached())  // so `sources` has a value
             return BuiltAdapter{manifest, adapter_in(*build), *sources};
         const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);
         if (!file) return file.errors();

@@ -60,6 +60,7 @@ template <class Read>
 std::optional<Diagnostic> read_manifest(const std::string& file, const Read& read) {
     const Result<Bytes> text = read_file(file, largest_manifest);
     if (!text) return text.errors().front();
+    // read_file() stops soon after the limit, but reports no error for that.
     if (text.value().size() > largest_manifest) return about(file, "it has more than 64 KiB");
     std::string place;  // the field that is being read
     try {
@@ -126,9 +127,10 @@ Result<LibraryManifest> manifest_of(const std::string& raft) {
         if (json.contains("tried")) field("tried").get_to(manifest.tried);
     };
     if (const auto error = read_manifest(manifest.folder / manifest_name, read)) return *error;
-    const std::vector<std::string>& ends = manifest.tried;
-    if (!ends.empty() &&
-        (ends.size() != 2 || numbers_of_version(ends[0]) > numbers_of_version(ends[1])))
+    const std::vector<std::string>& tried = manifest.tried;
+    const bool is_range =
+        tried.size() == 2 && numbers_of_version(tried.front()) <= numbers_of_version(tried.back());
+    if (!tried.empty() && !is_range)
         return about(manifest.folder / manifest_name,
                      "\"tried\" must list the oldest version, and then the newest");
     return manifest;
