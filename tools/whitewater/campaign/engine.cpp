@@ -124,6 +124,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
                                     {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
         pass_on_output(*outcome, options.guest.get());
+        // With `has_slept`, the pool has already repeated the seed, and this is the second try.
         if (outcome->has_slept && !outcome->death)
             print_about_run(campaign, run, "slept for seconds, but not when it was repeated");
         ScenarioAnswer answer =
@@ -135,6 +136,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         result.raft = options.raft();
         if (!result.findings.empty() && !is_inconclusive(result)) {
             const std::string& id = result.findings[0].id;
+            // A run that was the first in its process can't depend on earlier runs.
             if (!outcome->is_alone && !confirmed.contains({run.scenario, id}))
                 confirm_in_new_process({campaign.scenario_of(run)},
                                        {run_options(options), options.twice},
@@ -142,12 +144,15 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
             // The confirmation may have put another finding first.
             confirmed.emplace(run.scenario, result.findings[0].id);
         }
+        // The worker's list of failures is outdated if the confirmation has changed the findings. A
+        // null function means that the run isn't repeated to separate them.
         if (answer.failures.empty() || depends_on_earlier_runs(result))
             answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
         if (campaign.reach == scenarios::SeparationScope::as_run) drop_lesser_advice(answer);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
         summary.add_time(run.scenario, waited.elapsed());
         next = campaign.take(run, std::move(answer));
+        // The command needs no more seeds of this scenario.
         if (next == AfterRun::scenario) pool.skip(outcome->scenario);
     }
 }

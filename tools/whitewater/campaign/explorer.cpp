@@ -45,6 +45,7 @@ void add_coverage(const Guest& guest, const CampaignFolder& folder, Digest& dige
 int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options) {
     const SearchSource source(plan, folder.path(), &runs);
+    // With fixed names, `merge` can find the folder of each failure.
     PipelineOptions pipeline_options{.has_fixed_folder_names = true};
     pipeline_options.is_resumed = folder.has_plan();
     pipeline_options.shrinks = options.shrinks;
@@ -65,6 +66,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
         print_err(
             "the time is up, so {} of the failures aren't shrunk; to shrink them, run\n  {}\n",
             pipeline.unshrunk(), resume_command);
+    // An incomplete search shrinks no further examples, because --resume groups its runs again.
     const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
     summary.list_causes(listed_causes(pipeline.find_causes(has_time), summary));
     if (!search.is_complete())

@@ -136,6 +136,8 @@ bool Pipeline::is_finished(const FailedRun& failed) const {
 std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
     std::vector<FailedRun> saved;
     for (FailedRun& failed : std::exchange(unsaved_, {})) {
+        // A finished failure takes its ID, too. Otherwise, a resumed search would shrink a second
+        // failure with that ID.
         const bool is_first_with_id = queued_ids_.insert(failed.finding.id).second;
         if (is_finished(failed)) continue;
         const bool is_shrinkable =
@@ -182,7 +184,7 @@ void Pipeline::announce(const FailedRun& failed, const char* opening) {
 // add_report() writes it later. `found` is the result of the latest run, or null. If that isn't
 // about this failure, the run is repeated.
 void Pipeline::save(const FailedRun& failed, const RunResult* found) {
-    if (examples_.contains(failed.folder)) return;
+    if (examples_.contains(failed.folder)) return;  // this process has already saved it
     Example& example = example_of(failed);
     const scenarios::Scenario& scenario = example.scenario;
     // Saving would remove a shrunk scenario, which somebody may have edited.
@@ -240,6 +242,7 @@ void Pipeline::shrink(const FailedRun& failed) {
     const FailureFolder folder(failed.folder);
     if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
     add_report(failed.folder);
+    // The page remembers what it has read in the folder, and shrinking is about to change that.
     if (options_.page) options_.page->forget(failed.folder);
     const scenarios::Scenario& scenario = example_of(failed).scenario;
     const SimulationOptions& options = example_of(failed).options;
@@ -270,6 +273,7 @@ void Pipeline::note_recording_error(const WorkerFolderWriter& writer) {
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
     const auto folder_of = [&](FailedRun failed) {
         if (!source_.can_repeat()) return FailureFolder(failed.folder);
+        // Without fixed names, only the first failure with this ID and symptom has a folder so far.
         if (!options_.has_fixed_folder_names && !has_time())
             return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
         if (!options_.has_fixed_folder_names) failed.folder = folder_of_example(failed);
@@ -282,6 +286,7 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
         }
         return FailureFolder(failed.folder);
     };
+    // A shorter run makes a better example, but it needs a new folder, and time to be shrunk.
     const bool prefers_saved = options_.has_fixed_folder_names || !has_time();
     std::vector<FoundCause> causes =
         causes_in(summary_, folder_of,

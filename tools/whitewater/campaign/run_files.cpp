@@ -116,6 +116,7 @@ bool RunFiles::should_write(Rank rank) const {
 // run replaces its files.
 void RunFiles::write(std::size_t scenario, const RunResult& result, const std::string& reproduction,
                      Rank rank) {
+    // Note the rank even if the recording fails. Otherwise, `run` would say that no run has failed.
     written_ = rank;
     const std::string run_remark = run_text(options_.scenarios[scenario], result, rank);
     write_standard_error(options_.trace_file, result.standard_error);
@@ -200,13 +201,15 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
             explanation = explanation_of(trace);
     }
     scenarios::FailureWords words{added_name(first), ""};
+    // A finding without a gravity, such as that of a vacuous run, says nothing against the Raft, so
+    // there is nothing to explain.
     if (!options_.verbose && !gravity_of(first).empty()) {
         words.account = account_of(result, trace, explanation, options_);
         words.stack = short_stack(result);
     }
     print_wrapped(failure_lines_with(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
-        print_lines(to_text(explanation, trace, title_of_explanation(true)));
+        print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));
     else if (options_.verbose)
         print_lines(cause_lines(explanation, trace));
     print_wrapped("reproduce with\n  " + command + "\n");

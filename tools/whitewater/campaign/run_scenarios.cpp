@@ -171,6 +171,8 @@ class Runner final : RunSource {
         const bool is_interrupted = result.verdict == Verdict::interrupted;
         const bool is_recorded = !answer.trace.empty();
         if (is_recorded) files_.keep({result.seed, current_}, std::move(answer.trace));
+        // Without a trace, write_files() would have to repeat the run that the user has just
+        // stopped.
         if (!has_many_runs() && (is_recorded || !is_interrupted))
             write_files(result, RunFiles::Rank::the_only_one);
         if (is_interrupted && options_.json) print_json(result);
@@ -207,6 +209,7 @@ class Runner final : RunSource {
         const RunResult& result = answer.result;
         RunRecord record = record_of({result.seed, current_}, answer);
         if (expects_violation()) excuse_expected(scenario(), record.result);
+        // Ask before pipeline_.count(), which adds the ID to the tally.
         const bool has_new_id =
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
         pipeline_.count(record);
@@ -276,8 +279,8 @@ class Runner final : RunSource {
         const std::string line = to_json(scenario(), result, WHITEWATER_VERSION,
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
-        if (std::exchange(has_printed_json_, true) || plan_.left_out.empty())
-            return print_json_lines(line);
+        const bool is_first_line = !std::exchange(has_printed_json_, true);
+        if (!is_first_line || plan_.left_out.empty()) return print_json_lines(line);
         Json first = scenarios::parse_json(line);
         first["not_applicable"] = exemptions_json(plan_.left_out);
         print_json_lines(json_line(first));
@@ -291,6 +294,7 @@ class Runner final : RunSource {
         const bool is_interrupted = last.verdict == Verdict::interrupted;
         if (expects_violation() && tally().failed == 0) {
             if (first_expected_) return conclude_expected(*first_expected_);
+            // After Ctrl-C, one of the remaining seeds might still have shown the violation.
             if (!is_interrupted) conclude_unmet();
         } else if (!prints_runs()) {
             return;
@@ -321,6 +325,7 @@ class Runner final : RunSource {
                   unchecked_recovery(scenario()), name(), to_text(seeds()),
                   plan_.raft_title.empty() ? "" : "  ", plan_.raft_title, tally().passed,
                   tally().failed, ended_by_known_text(tally()));
+        // The tally keeps each warning of an adapter, but any other only if all runs have it.
         for (const std::string& warning : tally().warnings)
             if (warning.starts_with(scenarios::adapter_warning_prefix))
                 print_out("  warning: {}\n", printable(warning));

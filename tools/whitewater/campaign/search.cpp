@@ -37,7 +37,7 @@ std::optional<int> ResumableSearch::run(const WorkerTask& task, RunCounter& next
     at_start_ = progress_ = earlier.value();
     pipeline_.save_and_announce(nullptr);
     shrink_while([this] { return !options_.is_interrupted(); });
-    watch_ = {};
+    watch_ = {};  // finishing the earlier failures doesn't count toward the time of --for
     if (is_complete() || options_.is_interrupted()) return std::nullopt;
 
     print_err("exploring from seed {}{}; the results go to {}\n", plan_.at(progress_.runs).seed,
@@ -83,6 +83,8 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     if (runs_.counts_situations) record.situations = answer.situations;
     if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
     count(record);
+    // This follows count(), so that the summary includes this run. The flag is logged so that
+    // --resume and `merge` know that the search is complete.
     record.ended_search_early = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
     if (!folder_.append(record)) return false;
     progress_.add(record, plan_);
@@ -116,6 +118,7 @@ void ResumableSearch::show_progress() {
     const double share_of_time = plan_.lasting ? fraction_of(elapsed.us, plan_.lasting->us) : 0;
     const double done =
         std::min(std::max(share_of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
+    // The speed counts only this process's runs. The added microsecond avoids a division by zero.
     const std::string speed = fmt::format(
         "{:.0f} runs/s", 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
     const Summary& summary = pipeline_.summary();

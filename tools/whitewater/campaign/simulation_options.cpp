@@ -33,9 +33,9 @@ void read_raft_options(const std::vector<std::string>& given, SimulationOptions&
                        std::vector<Diagnostic>& errors) {
     for (const std::string& option : given) {
         const std::size_t equals = option.find('=');
-        const bool is_pair = equals != 0 && equals + 1 != option.size() &&
-                             equals == option.rfind('=') && option.find(' ') == std::string::npos;
-        if (equals != std::string::npos && is_pair)
+        const bool has_one_equals = equals != std::string::npos && equals == option.rfind('=');
+        const bool has_name_and_value = equals != 0 && equals + 1 != option.size();
+        if (has_one_equals && has_name_and_value && option.find(' ') == std::string::npos)
             options.add_settings({std::string(scenarios::raft_option_prefix) + option});
         else
             errors.push_back(about(
@@ -53,7 +53,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
     for (const std::string& setting : options.setup) {
         const std::optional<std::string> option = raft_option_in(setting);
         if (!option) continue;
-        const std::size_t equals = option->find('=');
+        const std::size_t equals = option->find('=');  // raft_option_in() has seen one
         const std::string mistake = scenarios::option_mistake(adapter, option->substr(0, equals),
                                                               option->substr(equals + 1));
         if (!mistake.empty()) errors.push_back(about("--raft-option", mistake));
@@ -113,7 +113,7 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
             if (*jobs == 0 || *jobs > max_jobs)
                 errors.push_back(about("--jobs", fmt::format("must be 1 to {}", max_jobs)));
             options.jobs = static_cast<unsigned>(*jobs);
-            jobs_of_builds = options.jobs;
+            jobs_of_builds = options.jobs;  // without --jobs, each build tool chooses for itself
         }
     if (parsed.has("max-events")) {
         options.max_events = count_of(parsed, "max-events", errors);
@@ -143,10 +143,12 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const std::vector<std::st
     std::optional<Diagnostic> error;
     for (const std::string& setting : more) {
         settings.push_back(setting);
-        const std::string name = setting.substr(std::min(prefix.size(), setting.size()));
-        if (!setting.starts_with(prefix))
+        if (!setting.starts_with(prefix)) {
             setup.push_back(setting);
-        else if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
+            continue;
+        }
+        const std::string name = setting.substr(prefix.size());
+        if (const auto kind = scenarios::value_for<scenarios::FaultKind>(name))
             inert.insert(*kind);
         else
             error = about("--set",
@@ -208,10 +210,12 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
         read_raft_options(parsed.options["raft-option"].as<std::vector<std::string>>(), options,
                           errors);
     read_counts(parsed, options, errors);
+    // This assigns only the base class, which has the options for the summary.
     static_cast<DigestOptions&>(options) = digest_options_in(parsed);
     options.known = known_option_values(parsed);
     if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
+    // A BuildRequest takes an empty value for none, so the default version would be tested.
     for (const std::string name : {"raft-version", "raft-source"})
         if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
@@ -303,6 +307,7 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
         const Result<Bytes> copy = read_file(used.file);
         return original && copy && original.value() == copy.value();
     };
+    // ends_with() lets "v1.6.0" agree with "1.6.0". An empty version agrees with any other.
     const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
                              used.version.ends_with(named.version);
     // A replay from a failure's folder puts a `cd` in front of the project's command.

@@ -113,6 +113,7 @@ class BaseOpener {
         for (const std::string& tag : tags) {
             if (is_interrupted()) break;
             print_err("the base {} can't be built; trying the release {}\n", name_, tag);
+            // The prefix keeps a branch of the same name from being taken for the tag.
             const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
             const Result<BaseFiles> files = files_of_commit(release, folder_);
             if (!files) continue;
@@ -184,9 +185,10 @@ class BaseOpener {
     OpenedRaft open_in(const BaseFiles& files) const {
         const fs::path own_file = files.folder() / scenarios::project_file;
         const bool has_project = fs::exists(own_file);
-        const bool is_release_or_checkout =
+        // With `--raft @etcd --base ../etcd`, the change is a release, and the base is a checkout.
+        const bool compares_release_with_checkout =
             is_library_ && change_.checkout.empty() && files.commit.empty() && !has_project;
-        if (is_checkout_ || is_release_or_checkout) return open_checkout(files);
+        if (is_checkout_ || compares_release_with_checkout) return open_checkout(files);
 
         Result<Project> base_project = has_project ? scenarios::read_project(own_file) : project_;
         if (!base_project) return base_project.errors();
@@ -203,12 +205,15 @@ class BaseOpener {
         }
         const ProjectCopy copy(plan, files.below, base_project.value().build.text,
                                ProjectCopy::Purpose::base);
+        // A whole copy comes from the cache, where an earlier command has built and opened it.
         if (base_project.value().build && !copy.is_whole())
             if (const auto mistake = build(copy)) return *mistake;
+        // A project's relative paths start at its file, so this makes them point into the copy.
         base_project.value().file = copy.folder() / scenarios::project_file;
         const RaftSource raft = raft_of(base_project.value());
         if (raft.is_empty()) return about(own_file, "it names no Raft");
         if (const auto mistake = shares_code_with(raft)) return *mistake;
+        // open_library() can fall back to other adapters if the base's own doesn't fit.
         const bool is_built_library =
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
         OpenedRaft guest =
@@ -331,6 +336,7 @@ Result<Base> open_base(const std::string& name, const Project& project,
                 fmt::format(
                     "the base would run {}, too; find it through $ORIGIN, or link it statically",
                     shared_library));
+        // Workers load the change later, and the user may have built it again by then.
         if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
         return base;
     } catch (const std::system_error& error) {

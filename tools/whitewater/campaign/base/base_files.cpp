@@ -33,6 +33,7 @@ struct GitTree {
 // its name. So this looks that name up in the commit's .gitmodules, before it tries the checkout.
 fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
                                  const std::string& path) {
+    // With -z, git prints a setting as "submodule.NAME.path", a line break, and the value.
     constexpr std::string_view opening = "submodule.";
     const std::string ending = ".path\n" + path;
     const std::string arguments = fmt::format("{} config -z --list --blob {}:.gitmodules",
@@ -52,7 +53,7 @@ fs::path git_folder_of_submodule(const fs::path& top, const GitTree& parent,
 std::vector<GitTree> with_submodules(const fs::path& top, const GitTree& root) {
     std::vector trees{root};
     for (std::size_t i = 0; i < trees.size(); ++i) {
-        const GitTree parent = trees[i];
+        const GitTree parent = trees[i];  // a copy, because `trees` grows below
         const std::string arguments = parent.git_options() + " ls-tree -r -z " + parent.commit;
         // A submodule is "160000 commit HASH", a tab, and its path.
         for (const std::string& entry : git_list(top, arguments)) {
@@ -143,6 +144,7 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
                                          tree.commit, (top / tree.place).string()));
         cache.end_entry(name);
     }
+    // The entry exists now, because end_entry() throws otherwise.
     const fs::path below = path_below_top(folder);
     return BaseFiles{*cache.find(name) / "files", folder_before_move(top, commit, below), commit};
 }
@@ -150,6 +152,7 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
 // Asks git for the ancestors of the commit, and returns one tag for each that has a tag like a
 // version number, with the newest first.
 std::vector<std::string> releases_before(const std::string& commit, const fs::path& folder) {
+    // --skip=1 leaves out the commit itself, which the caller has already failed to build.
     const std::string arguments =
         "log --skip=1 --date-order --no-show-signature --decorate=short --format=%D "
         "--decorate-refs='refs/tags/v[0-9]*' --decorate-refs='refs/tags/[0-9]*.*' " +

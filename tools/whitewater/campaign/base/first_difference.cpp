@@ -43,6 +43,7 @@ std::string with_label(std::string_view label, const std::vector<std::string>& l
 // Puts a call that the versions answer differently into words: its input, the actions that both
 // take, and those of only one version. `event` is the last event of the trace before the call.
 FirstDifference describe_difference(ComparedCall call, const sim::Record& event) {
+    // A status is listed like an action, because the versions may differ in nothing else.
     for (VersionAnswer* answer : {&call.change, &call.base})
         if (!answer->status.empty()) answer->actions.push_back(answer->status);
     std::vector<std::string> only_change = without_lines(call.change.actions, call.base.actions);
@@ -98,7 +99,7 @@ class SideBySideRun {
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
         const WorkerTask task = [&](const Assignment&) { return answer(lenient_from); };
         const Assignment assignment{0, scenario_.setup.seed, nullptr};
-        fatal_call_ = 0;
+        fatal_call_ = 0;  // none, because calls count from 1
         Outcome outcome = outcome_alone(task, assignment);
         if (outcome.death) {
             fatal_call_ = counter_.count();
@@ -107,6 +108,8 @@ class SideBySideRun {
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader reader(outcome.answer);
         auto difference = read_value<FirstDifference>(reader);
+        // The run has ended at the differing call, so the counter has its number. The two values
+        // are read in the order in which answer() wrote them.
         return DifferingCall{std::move(difference), counter_.count(), read_value<bool>(reader),
                              read_value<Time>(reader)};
     }
@@ -118,6 +121,7 @@ class SideBySideRun {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
         sim::Record event;
+        // `twins` asks this before each call, to learn which versions get that call.
         const auto turn = [&] {
             // With `raft audit on`, a scenario is simulated twice, and only the second pass has a
             // trace. Compare only in that one. Its trace has an event before the first call.
@@ -128,6 +132,7 @@ class SideBySideRun {
             return calls < lenient_from ? SideBySideAdapter::Turn::both
                                         : SideBySideAdapter::Turn::both_ignoring_timing;
         };
+        // With a base, shared objects are loaded only in workers. This worker needs both versions.
         options_.guest->load();
         options_.base->load();
         SideBySideAdapter twins(options_.guest->raft(), options_.base->raft(), turn);

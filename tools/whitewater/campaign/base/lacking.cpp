@@ -43,6 +43,7 @@ void drop_unknown_options(const GuestRaft& raft, Scenario& scenario) {
 void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
     scenarios::Setup& setup = scenario.setup;
     const std::set<scenarios::Feature> lacking = raft.unsupported_features(setup);
+    // The `requires` line would rule out this Raft even without the steps that need the features.
     setup.requirements.reset();
     if (!can_meet(scenarios::step_row("learners"), lacking))
         setup.nodes += std::exchange(setup.learners, 0);
@@ -57,7 +58,7 @@ void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
         if (!why_cannot_run(raft, scenario).empty())
             scenario.steps.back().action = scenarios::Wait{};
     }
-    label(scenario);
+    label(scenario);  // the steps' texts and numbers must follow the edits
 }
 
 }  // namespace whitewater::tools

@@ -44,12 +44,13 @@ CopyPlan sources_in(const fs::path& folder) {
     CopyPlan plan;
     const std::vector<std::string> listed =
         git_list(folder, "ls-files -z --cached --others --exclude-standard");
+    // The list is empty outside a repository, and if git ignores the whole folder.
     if (listed.empty()) add_all_files(folder, "", plan);
     for (const std::string& name : listed) {
         const fs::file_status status = fs::symlink_status(folder / name);
         if (fs::is_directory(status))  // a submodule
             add_all_files(folder / name, name, plan);
-        else if (fs::exists(status))
+        else if (fs::exists(status))  // git still lists a tracked file that was deleted
             plan.emplace(name, folder / name);
     }
     remove_build_folders(plan);
@@ -107,6 +108,8 @@ ProjectCopy::ProjectCopy(const CopyPlan& plan, fs::path below, std::string scrip
     cache_.lock(name);
     entry_ = BuildCache::folder() / name;
     if (cache_.find(name) && is_whole()) {
+        // A base's name depends on its files' contents. A name for coverage depends only on their
+        // paths, so that copy may be out of date.
         if (purpose == Purpose::coverage) follow_edits(plan);
         return;
     }

@@ -119,6 +119,7 @@ ww_raft SideBySideAdapter::functions() const {
         std::error_code ignored;
         if (!server->folder.empty()) std::filesystem::remove_all(server->folder, ignored);
     };
+    // The changed version's stacks() would get our Server, and take it for one of its own.
     both.stacks = nullptr;
     return both;
 }
@@ -145,6 +146,7 @@ void* SideBySideAdapter::start(ww_harness* harness, const ww_start& from) {
 void SideBySideAdapter::start_base(Server& server, ww_start from) {
     std::vector<std::string> settings;
     const std::vector<raft::guest::Option> declared = change_.adapter.options();
+    // If the old version lacks an option, or doesn't allow its value, it keeps its own default.
     for (std::size_t i = 0; i < declared.size(); ++i)
         if (scenarios::option_mistake(&base_.adapter, declared[i].name, from.options[i]).empty())
             settings.push_back(declared[i].name + "=" + from.options[i]);
@@ -174,13 +176,16 @@ void SideBySideAdapter::step_base(Server& server, ww_event event) {
     call_.is_tick = event.kind == WW_TICK;
     const bool is_forgiven = current_turn_ == Turn::both_ignoring_timing && call_.is_tick;
     if (is_forgiven && call_.change.is_empty()) return;
+    // Earlier extra ticks may have put the old version's clock ahead, and it must not go back.
     server.clock_us = std::max(server.clock_us, event.now_us);
     for (int ticks = 0; ticks < most_ticks; ++ticks) {
         event.now_us = server.clock_us;
         base_.adapter.functions().step(server.base, &event);
         const std::uint64_t deadline =
             status_of(base_.adapter, server.base, *server.base_watcher).next_tick_us;
-        if (!is_forgiven || !call_.base.is_empty() || deadline <= server.clock_us) return;
+        const bool has_acted = !call_.base.is_empty();  // its watcher fills in `call_.base`
+        const bool has_later_tick = deadline > server.clock_us;
+        if (!is_forgiven || has_acted || !has_later_tick) return;
         server.clock_us = deadline;
     }
 }
@@ -193,10 +198,13 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
     const Turn turn = current_turn_ = turn_();
     if (turn == Turn::only_change) return change();
     std::exception_ptr crash_of_change;
+    // With `only_base`, this call has killed the worker in an earlier attempt, so the changed
+    // version must not get it again.
     if (turn == Turn::only_base)
         call_.change.actions = {"crash: the process ends"};
     else
         crash_of_change = call_catching_crash(change, call_.change);
+    // The result of status_of() isn't needed, because the watcher writes it to `call_`.
     if (turn != Turn::only_base && !crash_of_change)
         status_of(change_.adapter, server.change, *server.change_watcher);
     // The old version gets the state that the changed one got in this call. If the changed one
@@ -205,6 +213,7 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
     if (!call_catching_crash(base, call_.base))
         status_of(base_.adapter, server.base, *server.base_watcher);
 
+    // An answer has a status only if that has changed, so compare the latest one of each version.
     if (!call_.change.status.empty()) server.change_status = call_.change.status;
     if (!call_.base.status.empty()) server.base_status = call_.base.status;
     const std::vector<std::string>& change_actions = call_.change.actions;

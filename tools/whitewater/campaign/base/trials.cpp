@@ -65,6 +65,7 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     if (trial.seeding == SeedChoice::fresh) scenario.setup.seed = draw;
     if (trial.seeding == SeedChoice::related || trial.seeding == SeedChoice::close) {
         lengthen_delays(scenario.setup.network.latency, draw);
+        // lengthen_delays() uses only the lowest bits, so the disk gets other ones.
         lengthen_delays(scenario.setup.disk.sync, draw >> 16U);
     }
     if (trial.seeding == SeedChoice::related)
@@ -104,6 +105,8 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     while (const std::optional<Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result) || options_.is_interrupted()) break;
+        // The findings before the crash were lost with the worker, and the trial may be about one
+        // of them. So repeat the run up to the crash.
         if (outcome->death) {
             has_lost_worker_ = true;
             const auto [scenario, options, lacks_steps] = prepare(trials[outcome->seed]);

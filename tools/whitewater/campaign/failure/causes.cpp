@@ -23,13 +23,14 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
     for (const sim::TraceFinding& recorded : trace.value().findings) {
         if (!scenario || recorded.id != symptom) continue;
+        // The finding only tells ingredients_of() where to stop reading, so it needs no words.
         scenarios::Finding first;
         first.verdict = scenarios::verdict_named(recorded.verdict).value_or(first.verdict);
         first.at = recorded.at;
         first.event = recorded.event;
         first.servers = recorded.servers;
         Ingredients ingredients = ingredients_of(trace.value(), first);
-        ingredients.merge(ingredients_of(scenario.value().setup, nullptr));
+        ingredients.merge(ingredients_of(scenario.value().setup, /*guest=*/nullptr));
         return ingredients;
     }
     return std::nullopt;
@@ -49,6 +50,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // Each shard has saved its own first run with this ID. Prefer the first of all, so that
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
+        // The smallest rank is the best, hence the negations. The run's ID breaks ties.
         return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->pattern.events,
                           run->run);
     };
@@ -66,6 +68,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // The cause's rate is measured against the runs of all random scenarios.
         for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
             if (summary.plan().is_all_drawn(i)) group.cause.rate.total += summary.tally(i).runs;
+        // group_by_cause() has called `shrink` for each example, so `folders` has it.
         causes.push_back({group, folders.at(group.example)});
     }
     return causes;
@@ -101,6 +104,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         // no shard has chosen as one.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
+        // Only a shrunk run shows what is needed. The original has most ingredients by chance.
         if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         std::set<std::string> ids;
         std::set<std::size_t> scenarios;

@@ -90,8 +90,10 @@ void announce_stop(const RecordedRun& run, const CallPart& call, sim::Seq event)
 int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> event) {
     const scenarios::Scenario& scenario = options.scenarios.front();
     RecordedRun recorded{scenario, result_in_new_process(scenario, options)};
-    if (!record_with_calls(recorded, run_options(options)).value_or(Bytes()).empty())
-        recorded.explanation = explanation_of(recorded.trace);
+    // There is no trace after Ctrl-C, or if the first event has ended the process.
+    const bool has_trace =
+        !record_with_calls(recorded, run_options(options)).value_or(Bytes()).empty();
+    if (has_trace) recorded.explanation = explanation_of(recorded.trace);
     if (recorded.recording_error) return report_internal_error(*recorded.recording_error);
     if (event && (*event == 0 || *event > recorded.trace.records.size()))
         return report_errors(
@@ -107,14 +109,16 @@ int debug_failure(const RunCommandOptions& options, std::optional<sim::Seq> even
         return report_errors(
             {about("--stop-at", fmt::format("event {} comes before the first call", *event))});
     if (!stop) print_err("there is no failed call to stop at; name an event with --stop-at\n");
+    // From here on, `event` is what the call is said to lead to. It is 0 for a fatal call, which
+    // may have left no event.
     if (!event) event = is_last_call_to_blame(recorded) ? 0 : recorded.explanation.cause;
 
-    sim::Trace trace;
+    sim::Trace trace;  // CallTap needs one
     scenarios::RunOptions options_here = run_options(options);
     options_here.trace = &trace;
     std::size_t calls_seen = 0;
     const scenarios::CallTap tap(options_here, [&](const CallPart& call) {
-        if (calls_seen++ != stop) return;
+        if (calls_seen++ != stop) return;  // without a `stop`, the run never pauses
         announce_stop(recorded, call, *event);
         stop_for_debugger(options.guest.get());
     });

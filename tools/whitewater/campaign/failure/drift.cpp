@@ -81,6 +81,7 @@ std::string matched_decisions_text(const sim::Trace& recorded, sim::Seq last,
     for_each_decision(recorded, [&](const Record& event, auto counter, const std::string& key) {
         if (event.seq > last) return;
         const bool is_matched = unmatched[key]-- > 0;
+        // `counter` points to the member for this sort of decision, such as `faults`.
         for (MatchCount* count : {&matches.all, &(matches.*counter)}) {
             ++count->recorded;
             if (is_matched) ++count->matched;

@@ -49,6 +49,8 @@ class Replay {
         RunResult result;
         const bool is_shrunk = choose_run(shown, result);
         if (!is_interrupted()) {
+            // `shown` may be a similar run with another seed. The saved trace belongs to the
+            // original scenario, so the drift is measured with that one.
             const auto errors = is_shrunk ? print_drift(shrunk_, shown)
                                           : print_drift(failure_, options_.scenarios.front());
             if (!errors.empty()) return report_errors(errors);
@@ -83,6 +85,7 @@ class Replay {
     bool choose_run(Scenario& shown, RunResult& result) {
         const Scenario& shrunk = options_.scenarios.back();
         std::optional<RunResult> shrunk_result;
+        // Without a shrunk run, `shrunk_` stands for the original, too.
         if (shrunk_.trace_file != failure_.trace_file)
             shrunk_result = result_in_new_process(shrunk, options_);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
@@ -91,10 +94,12 @@ class Replay {
         if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
             result = result_in_new_process(shown, options_);
             if (was_interrupted(result)) return false;
-            if (!has_saved_failure(result) && !is_excused(result) && !is_of_step &&
-                options_.scenarios.size() > 1)
+            // A change of the code may only have moved the failure to another seed.
+            const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
+            if (seems_gone && !is_of_step && options_.scenarios.size() > 1)
                 try_other_scenarios(shown, result);
             if (!shrunk_result) return false;
+            // The shrunk run may stand in only if both runs have the saved failure, or both pass.
             if (has_saved_failure(result)) {
                 if (!has_saved_failure(*shrunk_result)) {
                     remark_ =
@@ -127,6 +132,8 @@ class Replay {
         const sim::Seq event = failure_.saved.event;
         for (const scenarios::Finding& advice : result.advice)
             if (is_saved(advice) && (event == 0 || advice.event == event)) return true;
+        // --known may cover the failure although this run doesn't have it. So try a made-up result
+        // that has only this failure.
         RunResult saved;
         saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
         ignore_known(saved, options_.known);
@@ -155,6 +162,8 @@ class Replay {
         const auto is_gone = [&] {
             return tried == forms.size() || (tried >= enough_long_runs && events >= enough_events);
         };
+        // The results arrive in the order of `forms`, so `tried` is the index of the current one.
+        // Returning false ends the search.
         executor_.run(forms, {}, [&](const RunResult& other) {
             if (!has_saved_failure(other)) {
                 ++tried;
@@ -168,7 +177,7 @@ class Replay {
         });
         if (has_saved_failure(result))
             remark_ = "the original run no longer fails in this way, but a similar one does\n";
-        else if (is_gone() && raft_ == ReplayedRaft::other)
+        else if (is_gone() && raft_ == ReplayedRaft::other)  // its timing may only hide the failure
             remark_ = printable_lines(
                 verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
         else if (is_gone())
@@ -179,6 +188,7 @@ class Replay {
     // writes the files that the options ask for. `command` repeats the run.
     void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
         const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
+        // RunFiles finds a scenario by its index, so make the chosen one number 0.
         RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
         RunFiles files(single_run);
@@ -196,6 +206,7 @@ class Replay {
         if (has_failed && !options_.explain) next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
+        // print_failure() has already explained a failed run.
         if (!has_failed) files.explain({result.seed, 0});
         flush_output();  // before the next messages on standard error
         if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);

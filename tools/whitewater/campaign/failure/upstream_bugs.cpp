@@ -88,7 +88,7 @@ bool agrees_with_needs(const scenarios::Ingredients& run, const std::string& nee
     // leader.
     for (const char* feature : {"members", "sent_snapshot"})
         if (run.contains(feature) && !named.contains(feature)) return false;
-    return !named.empty();
+    return !named.empty();  // a bug that names no needs agrees with no run
 }
 
 // Returns the known bugs of this library that the failure resembles, so that the user needn't
@@ -100,7 +100,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     if (raft.empty() || !may_be_upstream_bug(failure)) return {};
     const auto files =
         find_scenarios({fmt::format("@{}/{}", upstream_folder, adapter_named(raft))});
-    if (!files) return {};
+    if (!files) return {};  // @upstream has no folder for this library
     const auto ingredients = ingredients_of_shrunk_run(scenarios::FailureFolder(failure.folder));
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
@@ -118,6 +118,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
         most_in_common = in_common;
         const std::string title = field_of_comment(text.value(), "Bug");
         const std::string issue = field_of_comment(text.value(), "Issue");
+        // Without a link to an issue, point to the scenario that shows the bug.
         closest.try_emplace(title, issue.starts_with("https://") ? issue : file.name);
     }
     // If many known bugs match, as for a stalled cluster, the match says too little, so name none.

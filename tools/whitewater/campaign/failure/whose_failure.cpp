@@ -32,6 +32,7 @@ std::optional<Project> project_of(const scenarios::RaftSource& raft) {
 Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                         const SimulationOptions& options, std::uint64_t budgets) {
     const scenarios::RunResult result = result_in_new_process(original, options);
+    // Compare by the symptom, the ID with which the failure began, if the folder has saved one.
     Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
                     .events = result.figures.records};
     const scenarios::Finding* const found = match_in(result, suspect.id);
@@ -42,6 +43,7 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
     const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
     ProgressLine line;
     const auto original_of = [&](const RunId&) { return OriginalRun{original, options}; };
+    // The comparison needs the trials, whose callback needs the comparison, so it is made last.
     std::optional<scenarios::VersionComparison> comparison;
     const auto show_progress = [&] {
         const double done = std::min(1.0, fraction_of(comparison->events_spent(), budget));
@@ -78,6 +80,7 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
                                   const SimulationOptions& options) {
     const scenarios::RaftSource& source = failure.saved.source.source;
     std::optional<Project> project = source.is_empty() ? std::nullopt : project_of(source);
+    // names_library() rules out a shared object whose file name only begins with '@'.
     if (source.file.starts_with('@') && source.checkout.empty() && names_library(source.file))
         project = project_for_raft(source);
     const std::string cannot_tell = "can't tell whether this Raft has the failure";
@@ -88,9 +91,10 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
     const Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
     if (!failed_raft)
         return fmt::format("{}: {}\n", cannot_tell, failed_raft.errors().front().message);
+    // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.
     SimulationOptions both = options;
     both.base = std::exchange(both.guest, failed_raft.value());
-    const Suspect suspect = compare_failure(failure.saved, original, both, 1);
+    const Suspect suspect = compare_failure(failure.saved, original, both, /*budgets=*/1);
     // In the order of scenarios::Attribution.
     const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
                                               "this Raft has the failure, too"};

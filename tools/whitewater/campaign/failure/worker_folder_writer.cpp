@@ -118,6 +118,7 @@ bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
 // answer was added to the folder, even if it is that no harm was found.
 bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const Scenario& found,
                                              const Shrunk& shrunk) {
+    // The search starts from both scenarios: the shrunk one, and the longer one that was `found`.
     scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
     if (options_.guest) question.missing = options_.guest->raft().unsupported_features();
     SimulationOptions with_rule_known = options_;
@@ -137,6 +138,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
     progress_.clear();
+    // An interrupted search must not be saved, or the folder would claim that there is no harm.
     if (!options_.is_interrupted() && add(folder, shrunk, answer)) return true;
     if (options_.is_interrupted())
         print_err(

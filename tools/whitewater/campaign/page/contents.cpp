@@ -43,7 +43,7 @@ CampaignPage::Coverage coverage_of_checks(const scenarios::Tally& tally) {
             item.remark = "skipped, because " + exemption.reason;
             if (!exemption.remedy.empty()) item.remark += "; to check it, " + exemption.remedy;
         }
-        if (is_checked) item.remark.clear();
+        if (is_checked) item.remark.clear();  // only a check that never ran shows its meaning
         (is_checked ? coverage.exercised : coverage.never).push_back(item);
     }
     return coverage;
@@ -61,9 +61,9 @@ CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint6
         coverage.exercised.push_back({name, counted(count, "run")});
     for (const std::string_view word : scenarios::words_for<scenarios::FaultKind>()) {
         const scenarios::FaultKind kind = *scenarios::value_for<scenarios::FaultKind>(word);
-        const bool is_counted =
-            kind != isolate && kind != bridge && (kind < loss || kind > reorder);
-        if (is_counted && !runs.contains(std::string(word)))
+        const bool is_shape_of_partition = kind == isolate || kind == bridge;
+        const bool is_rate_of_network = kind >= loss && kind <= reorder;
+        if (!is_shape_of_partition && !is_rate_of_network && !runs.contains(std::string(word)))
             coverage.never.push_back({std::string(word)});
     }
     return coverage;
@@ -76,6 +76,7 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
                                             std::uint64_t watched) {
     const bool is_own_raft = plan.raft.empty();
     CampaignPage::Coverage coverage{"Features", "A feature is exercised once it works."};
+    // The records of older versions have neither the checks nor the features.
     const bool is_recorded = is_own_raft ? watched != 0 : tally.checked.has_value();
     if (!is_recorded) return {"Features", "No run has recorded which features worked."};
     if (is_own_raft)
@@ -106,8 +107,9 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         std::vector<std::string> facts = facts_about(failure, Length::complete);
         for (const std::string& fact : {failure.reason, failure.link})
             if (!fact.empty()) facts.push_back(fact);
-        const bool is_unattributed = failure.status == ListedFailure::Status::unattributed;
         facts.insert(facts.end(), failure.notes.begin(), failure.notes.end());
+        // After a comparison with a base, the label replaces the kind, unless the failure is new.
+        const bool is_unattributed = failure.status == ListedFailure::Status::unattributed;
         const bool is_compared = is_unattributed || failure.status == ListedFailure::Status::old;
         page.findings.push_back({failure.needs_attention() ? kind_on_page(failure.finding) : known,
                                  failure.finding.id, failure.finding.sentence, failure.runs,
@@ -134,6 +136,7 @@ void Summary::add_budgets(CampaignPage& page) const {
         "Budgets",
         "These count what features and settings did, in a third of the runs. A budget is exercised "
         "once a run reaches one of its cases."};
+    // `budgets_` is in the order of all_budgets(). `total.all` counts the cases, needless or not.
     for (std::size_t i = 0; i < budgets_.size(); ++i) {
         const scenarios::Budget& budget = scenarios::all_budgets()[i];
         const std::string name(budget.name);

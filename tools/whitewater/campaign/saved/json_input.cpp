@@ -18,6 +18,7 @@ VerdictOptions verdict_options_in(const Json& json) {
     options.fail_idle = json.value("fail_idle", false);
     if (json.contains("fail_on")) {
         options.fail_on = raft::gravity_named(json.at("fail_on").get<std::string>());
+        // An unknown name gives nullopt, which is less than any gravity. Harm always fails a run.
         if (options.fail_on <= raft::Gravity::harm)
             throw std::invalid_argument("fail_on is neither advice nor hazard");
     }

@@ -47,6 +47,8 @@ scenarios::BudgetCounts counts_in(const Json& json) {
         scenarios::Count& count = counts.emplace_back();
         const auto saved = json.find(std::string(budget.name));
         if (saved == json.end()) continue;
+        // The list is [needless cases, all cases]. The server and the time of the first needless
+        // case may follow.
         count.cost = {count_in(saved->at(0)), count_in(saved->at(1))};
         if (saved->size() == 2) continue;
         const std::uint64_t server = count_in(saved->at(2));
@@ -184,6 +186,7 @@ std::string to_json(const Plan& plan) {
     json["features"] = plan.declared.names;
     if (plan.declared.is_whole) json["whole_server"] = true;
     if (!plan.declared.files_option.empty()) json["files_option"] = plan.declared.files_option;
+    // The file numbers the parts of the course's lab from 1, as lab_part_numbered() reads them.
     if (plan.declared.lab_part) json["lab_parts"] = static_cast<int>(*plan.declared.lab_part) + 1;
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
@@ -208,6 +211,7 @@ Result<Plan> plan_in_file(const std::string& name) {
         json.at("raft").get_to(plan.raft);
         plan.raft_title = json.value("raft_title", plan.raft);
         plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
+        // "--raft FILE" is a placeholder for the user to fill in.
         plan.raft_option = json.value("raft_option", "--raft FILE");
         plan.terms = terms_in(json);
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
@@ -244,6 +248,7 @@ std::string to_json(const RunRecord& record) {
     json["scenario"] = record.run.scenario;
     const scenarios::RunResult& result = record.result;
     json["verdict"] = name_of(result.verdict);
+    // A run that hasn't passed has a finding, even if it doesn't count as failed.
     if (result.verdict != scenarios::Verdict::passed) write_finding(result.findings.front(), json);
     if (record.has_failed())
         for (const auto& failed : record.failures)
@@ -270,13 +275,14 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
     RunRecord record;
     auto errors = read_json(text, place, [&record](const Json& json) {
         record.run = {count_in(json.at("seed")), count_in(json.at("scenario"))};
-        record.is_of_search = true;
+        record.is_of_search = true;  // has_failed() depends on this
         scenarios::RunResult& result = record.result;
         result.seed = record.run.seed;
         result.verdict = verdict_in(json);
         if (result.verdict != scenarios::Verdict::passed) result.findings = {finding_in(json)};
         for (const Json& failure : json.value("failures", Json::array()))
             record.failures.push_back(failure_in_record(failure));
+        // An older record has no list "failures", and describes its only failure in its own fields.
         if (record.has_failed() && record.failures.empty())
             record.failures = {failure_in_record(json)};
         record.passes_if_ignored = json.value("passes_behind", false);

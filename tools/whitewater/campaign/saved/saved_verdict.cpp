@@ -35,6 +35,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         const Json& finding = json.at("findings").at(0);
         finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
         saved.event = count_in(finding.at("event"));
+        // A finding has a line of the scenario only if a step, such as `expect`, has failed.
         saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.symptom = json.value("symptom", "");
         saved.raft = json.value("raft", "");
