@@ -13,6 +13,7 @@ void on_replication(Model& model, const TrackedEvent& event) {
     const TrackedMessage& message = *event.message;
     const Link& link = server.links[event.record.peer.value];
     const sim::Seq seq = model.seq();
+    // After a loss, the transport may drop this append before the Raft sees it.
     if (message.kind == MessageKind::append_entries &&
         !model.is_link_steady(server, event.record.peer))
         return;
@@ -24,8 +25,10 @@ void on_replication(Model& model, const TrackedEvent& event) {
     // The entry that both logs must share: the one before an append, or the last of a snapshot.
     const std::uint64_t shared_index = is_append ? message.prev : message.index;
     const std::uint64_t shared_term = is_append ? message.prev_term : message.last_term;
+    // The term 0 means "unknown" on both sides, so two of them prove no match.
     const bool matches_log = shared_term != 0 && server.term_at(shared_index) == shared_term;
     if (!matches_log || message.term != server.term) return;
+    // An append without entries gets 0 here, so any acknowledgment will do.
     const std::uint64_t last_new_index = message.index > message.prev ? message.index : 0;
     if (is_append)
         model.expect_in_role(
@@ -43,6 +46,7 @@ void on_replication(Model& model, const TrackedEvent& event) {
 
 // Compares the two logs when a follower rejects an append, and notes in the rejection where the
 // leader should retry (§3.5).
+// on_retransmission() judges the retry by these notes. REQUIRES: `rejection.request` is set.
 void compare_logs(const TrackedServer& follower, const TrackedServer& leader,
                   TrackedMessage& rejection) {
     const std::uint64_t prev = rejection.request->prev;
@@ -51,7 +55,11 @@ void compare_logs(const TrackedServer& follower, const TrackedServer& leader,
     while (last_common_index > follower.committed &&
            follower.term_at(last_common_index) != leader.term_at(last_common_index))
         --last_common_index;
+    // Leave no notes if the leader may have compacted that entry, and needs a snapshot instead. If
+    // the logs match at `prev`, there is nothing to repair.
     if (last_common_index <= leader.snapshot || last_common_index == prev) return;
+    // Say the follower's entries 5 to 8 have one conflicting term, and it rejects `prev` = 8. The
+    // leader should skip that whole term, and retry with a `prev` of at most 4.
     std::uint64_t highest_retry_prev = std::min(prev, follower.last());
     while (highest_retry_prev > last_common_index &&
            follower.term_at(highest_retry_prev) == follower.term_at(prev))

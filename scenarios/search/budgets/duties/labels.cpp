@@ -18,17 +18,21 @@ bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
         if (message.index > message.prev &&
             contradicts_log(server, message.index, message.last_term))
             return true;
+        // A chunk holds the bytes from `offset` to `end` of a snapshot with `size` bytes.
         if (message.kind == MessageKind::install_snapshot)
             return message.offset > message.end || message.end > message.size ||
                    message.end - message.offset > message.bytes;
+        const bool has_more_entries_than_bytes =
+            message.index != 0 && message.index - message.prev > message.bytes;
         return contradicts_log(server, message.prev, message.prev_term) ||
-               (message.index != 0 && message.index - message.prev > message.bytes);
+               has_more_entries_than_bytes;
     }
     if (message.asks_for_vote())
         return message.has_details && server.role == Role::candidate &&
                message.term == server.term &&
                (message.index != server.last() ||
                 contradicts_log(server, message.index, message.last_term));
+    // Only replies are left to check, and each is compared with its request.
     if (message.request == nullptr || message.term == 0) return false;
     const TrackedMessage& request = *message.request;
     if (message.kind == MessageKind::install_snapshot_reply && message.has_details &&
@@ -37,6 +41,7 @@ bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
     if (message.answer != TrackedMessage::Answer::yes ||
         message.kind == MessageKind::pre_vote_reply)
         return false;
+    // The server may reply before it reports the request's entries, so those count as its own.
     const bool acknowledges_too_much = message.index > std::max(server.last(), request.index);
     const bool accepts_across_gap = request.prev > server.last() && message.index >= request.prev;
     return acknowledges_too_much || accepts_across_gap;
@@ -61,6 +66,7 @@ void expect_status_after_message(Model& model, const TrackedEvent& event) {
         message.answer != TrackedMessage::Answer::yes)
         return;
     const Peer& peer = server.peer(from);
+    // watch_leaders() runs after this check, so `max_match` doesn't include this reply yet.
     const bool is_first_match_of_term =
         message.term == server.term && server.term_at(message.index) == server.term &&
         server.term_at(peer.max_match) != server.term && peer.max_match < message.index;
@@ -77,6 +83,8 @@ void expect_status_after_message(Model& model, const TrackedEvent& event) {
 void expect_role(Model& model, const TrackedServer& server, const TrackedMessage& request) {
     const bool shows_campaign =
         server.role == Role::pre_candidate || server.role == Role::candidate;
+    // A pre-vote shows an election by itself. A vote request may be left over from an earlier role,
+    // so it counts only if the election began after the server's last change of role.
     const bool is_new_campaign = request.kind == MessageKind::pre_vote ||
                                  (request.term == server.term && server.leader == nobody &&
                                   server.role_began < server.candidacy.began);

@@ -55,6 +55,7 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
     const std::uint64_t previous_max_match = peer.max_match;
     if (message.answer == TrackedMessage::Answer::yes)
         peer.max_match = std::max(previous_max_match, message.index);
+    // We can't tell what such a message acknowledges, so assume the follower's whole log.
     if (is_unknown || (message.answer == TrackedMessage::Answer::untold && !message.has_details))
         peer.max_match = std::max(previous_max_match, model[event.record.peer].last());
     std::erase_if(peer.in_flight, [&peer](std::uint64_t last) { return last <= peer.max_match; });
@@ -62,6 +63,8 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
     // case that the earlier ones were lost.
     if (message.index == 0) peer.may_seem_lost = true;
     if (message.answer == TrackedMessage::Answer::no) peer.is_replicating = false;
+    // The rest relies on the leader having taken in the reply. It may ignore a peer that was a
+    // member before, because the reply could answer a request from that time.
     if (!event.is_intact || is_unknown || peer.was_member_before) return;
     // A follower rejects an append of an earlier term with the current term, so the reply's term
     // doesn't prove that it answers this leader's request.
@@ -83,6 +86,9 @@ void on_answer_to_leader(Model& model, const TrackedEvent& event, Peer& peer) {
     } else if (message.answer == TrackedMessage::Answer::no && event.can_handle_now &&
                !peer.gets_snapshot && message.request->prev == peer.prev &&
                peer.prev > peer.max_match) {
+        // `request` is set, because a rejection that isn't current has returned above.
+        // Only the rejection of the latest append demands a retry. The leader may ignore an older
+        // one, or one at an index that the follower may already have acknowledged.
         model.expect_in_role("late_repairs", server, model.immediate_limit,
                              [&peer, seq = model.seq()] { return peer.last_backtrack > seq; });
     }
@@ -99,6 +105,7 @@ void on_retransmission(Model& model, const TrackedEvent& event, Peer& peer) {
         server.received_from == event.record.peer ? server.cause_of(event.record) : nullptr;
     const bool is_repair = cause != nullptr && cause->answer == TrackedMessage::Answer::no &&
                            cause->request != nullptr && cause->request->prev != 0;
+    // compare_logs() has noted the range in which the retry should begin; 0 if there is none.
     if (is_repair && cause->last_common_index != 0 && message.prev < cause->request->prev) {
         const bool skips_too_little =
             message.prev > std::max(cause->highest_retry_prev, peer.max_match);
@@ -106,6 +113,7 @@ void on_retransmission(Model& model, const TrackedEvent& event, Peer& peer) {
         model.count_case("long_repairs", server,
                          {.is_neglected = message.prev < cause->last_common_index});
     }
+    // The rejected append lay beyond all that the leader has sent since it last went back.
     const bool is_outdated = is_repair && cause->request->prev > std::max(peer.sent, peer.prev) &&
                              message.prev >= peer.prev;
     // The third retransmission within a third of a heartbeat, with no answer or fault to prompt it.
@@ -145,6 +153,7 @@ void count_limits(Model& model, const TrackedServer& server, Peer& peer,
     // With this backlog, a leader should send several entries at once, unless they are large.
     constexpr std::uint64_t long_backlog = 4;
     constexpr std::uint64_t large_message_bytes = 4096;
+    // `in_flight` already includes this append. If no earlier one is left, none can seem lost.
     if (peer.in_flight.size() <= 1 && server.synced < model.now()) peer.may_seem_lost = false;
     if (peer.in_flight.size() >= model.raft.inflight && !peer.may_seem_lost &&
         model.has(Feature::inflight))
@@ -168,6 +177,8 @@ void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
     if (message.index == 0 && message.has_details) return;  // a bare heartbeat
     peer.gets_snapshot = false;
     if (message.index != 0) peer.is_awaited = true;
+    // After a long silence, the leader may give up on the unanswered appends, and exceed its
+    // window.
     if (!model.is_within_timeout(server, peer.last_reply) ||
         server.slow_sync_ended > peer.last_reply)
         peer.may_seem_lost = true;
@@ -175,6 +186,7 @@ void on_append_sent(Model& model, const TrackedEvent& event, Peer& peer) {
     if (message.prev == 0) {  // the beginning of the log, or the adapter doesn't tell
         peer.last_data = model.seq();
         peer.sent = std::max(peer.sent, message.index);
+        // Without `prev`, we can't tell new entries from repeated ones, so count only this append.
         peer.in_flight.assign(message.index > peer.max_match ? 1 : 0, message.index);
     } else if (message.index > message.prev) {
         if (message.prev < peer.sent) on_retransmission(model, event, peer);
@@ -211,6 +223,8 @@ void on_step_down(Model& model, const TrackedServer& server) {
         server.disturbed_until < server.members_began)
         model.expect("missed_handovers", server, model.immediate_limit,
                      [&server] { return server.leading.last_timeout_now != 0; });
+    // Don't judge a step down with another reason: a newer term, the leader's removal, a change of
+    // members that is under way, or a transfer.
     if (server.highest_term_heard > server.leading.term || !server.is_voter() ||
         server.members.is_joint())
         return;
@@ -233,10 +247,13 @@ void on_step_down(Model& model, const TrackedServer& server) {
 // whatever the leader was expected to send.
 void watch_leaders(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
+    // Watchers see an event before the model does, so leads() still tells the old role.
     if (event.is(Trigger::changes_role) &&
         server.leads() != (Role{event.record.label} == Role::leader))
         return server.leads() ? on_step_down(model, server) : on_elected(model, server);
     if (!server.leads()) return;
+    // In both events, `record.a` is the index of the entry. A member that the change removes
+    // needn't get that entry.
     if (event.is(Trigger::appends) || event.is(Trigger::changes_members))
         for (const NodeId id : server.others())
             if (event.is(Trigger::appends) || event.members.members().contains(id))

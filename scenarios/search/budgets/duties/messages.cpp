@@ -51,6 +51,7 @@ TrackedEvent Model::read(Trigger what, const sim::Record& record, sim::Details d
 void Model::read_sent(TrackedEvent& event, sim::Details details) {
     const sim::Record& record = event.record;
     const TrackedServer& server = event.server;
+    // No delivery looks up an answer to a client, so all such answers share one slot.
     TrackedMessage& message =
         event.is(Trigger::sends) ? messages_.emplace_back() : (to_client_ = {});
     event.message = &message;
@@ -102,8 +103,11 @@ void Model::read_delivered(TrackedEvent& event) {
     const TrackedMessage& message = *event.message;
     Link& link = event.server.links[record.peer.value];
     const bool may_have_timed_out = uses_rpcs() && now_ - message.sent > raft.election.min / 2;
+    // If the message sent before this one isn't the newest to arrive, the link has lost, repeated,
+    // or reordered one.
     if (message.previous != link.newest_received || may_have_timed_out)
         link.last_loss_or_delay = now_;
+    // The network delivers this message, but after a loss, the transport may discard it unread.
     const bool may_be_dropped = uses_rpcs() && (message.replicates() || message.answers_leader()) &&
                                 !is_link_steady(event.server, record.peer);
     event.is_intact = !message.may_be_damaged && !may_be_dropped && message.term != 0 &&
@@ -123,6 +127,8 @@ void Model::follow_sent(const TrackedEvent& event) {
     const bool is_reply = message.answers_vote() || message.answers_leader();
     const bool answers_several = link.unanswered > 1;
     if (is_reply) link.unanswered = 0;
+    // The reply proves that the server has heard its leader just now only if it answers a request
+    // of this term. Otherwise, fall back on the last contact that is certain.
     if (message.answers_leader() && event.record.peer == event.server.leader) {
         const bool answers_this_term =
             message.request != nullptr && message.request->term == message.term;
@@ -131,6 +137,7 @@ void Model::follow_sent(const TrackedEvent& event) {
     if (!is_reply && message.kind != MessageKind::other) return;
     link.answered = seq_;
     if (message.answer != TrackedMessage::Answer::no) link.last_grant_or_ack = seq_;
+    // Granting a vote may restart the election timer.
     if (message.answers_vote() && message.answer != TrackedMessage::Answer::no)
         event.server.quiet_since = now_;
     if (message.answers_vote()) return;
@@ -155,8 +162,11 @@ void Model::follow_delivered(const TrackedEvent& event) {
     server.last_received = is_unblocked(server) ? &message : nullptr;
     server.received_seq = seq_;
     server.received_from = event.record.peer;
+    // A pre-vote and its reply may name a term that nobody has entered.
     if (message.kind != MessageKind::pre_vote && message.kind != MessageKind::pre_vote_reply)
         server.highest_term_heard = std::max(server.highest_term_heard, message.term);
+    // A refusal, or a message whose term the adapter doesn't report, may have told the server its
+    // sender's term.
     if (message.term == 0 || message.answer == TrackedMessage::Answer::no)
         server.highest_term_heard =
             std::max(server.highest_term_heard, (*this)[server.received_from].term);
@@ -169,6 +179,7 @@ void Model::follow_delivered(const TrackedEvent& event) {
     server.may_have_heard_leader = now_;
     if (!event.can_handle_now || !message.replicates() || message.term < server.term) return;
     server.heard_leader = now_;
+    // A newer term changes the server's term next, which would clear `heard_from` anyway.
     server.heard_from = message.term == server.term ? event.record.peer : nobody;
     server.candidacy.attempts = 0;
     server.candidacy.may_block_candidate = false;

@@ -18,6 +18,7 @@ using sim::Kind;
 // event by its kind. Returns Trigger::nothing for an event that the model doesn't need.
 Trigger trigger_of(const sim::Record& record) {
     static constexpr auto by_kind = [] {
+        // One slot for each value of the kind's byte. Unlisted kinds stay Trigger::nothing.
         std::array<Trigger, 256> triggers{};
         const auto set = [&triggers](Trigger what, auto... kinds) {
             ((triggers[static_cast<std::size_t>(kinds)] = what), ...);
@@ -77,6 +78,7 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
     }
     if (kind == TraceKind::requested && kv::RequestKind{record.label} == kv::RequestKind::snapshot)
         snapshot_wanted_ = true;
+    // In both events of a fault, `record.a` is the fault's ordinal.
     if (record.kind == Kind::fault_off) {
         damage_faults_.erase(record.a);
         slow_applying_.erase(record.a);
@@ -91,6 +93,7 @@ void Model::follow_others(const sim::Record& record, sim::Details details) {
                                     Duration{static_cast<std::int64_t>(*delay_us)}};
         disturb_slow_servers();
     }
+    // A lost or restored disk excuses a server that has forgotten the chunks of a snapshot.
     if (row.course == FaultRow::Course::loses_disk || row.verb == "restore")
         for (TrackedServer& server : servers_) server.download = {};
 }
@@ -139,12 +142,13 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         server.synced = now_;
         if (now_ - server.sync_began > raft.heartbeat / 2) server.slow_sync_ended = now_;
     } else {
+        // A failed sync ends with this event, in place of `file_synced`.
         if (record.kind == Kind::file_error && kv::is_file_sync(record)) --server.syncs;
         server.disturbed_until = std::max(server.disturbed_until, now_);
     }
     if (record.kind == Kind::pause || record.kind == Kind::resume)
         server.is_paused = record.kind == Kind::pause;
-    const bool is_restart = record.kind == Kind::boot && record.a > 1;
+    const bool is_restart = record.kind == Kind::boot && record.a > 1;  // `a` counts the starts
     if (is_restart) server.restarted = now_;
     if (record.kind == Kind::crash) {
         // The chunks of a snapshot must survive only if they were written, and all is synced.
@@ -157,6 +161,7 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
     }
     if (record.kind != Kind::clock_changed) return;
     const Duration offset{static_cast<std::int64_t>(record.a)};
+    // A clock that had no drift, and doesn't jump ahead, can't have made a timer expire early.
     const bool is_set_back = server.clock.drift_ppm == 0 && offset <= server.clock.offset;
     server.clock = {.changed = now_,
                     .offset = offset,
@@ -193,6 +198,7 @@ void Model::follow_state(const TrackedEvent& event, TrackedServer& server) {
         server.leader = record.peer;
         server.quiet_since = now_;
         if (server.leads()) server.may_have_heard_leader = now_;
+        // The event also reports a new leader, so the role itself may be the same.
         if (std::exchange(server.role, Role{record.label}) == Role{record.label}) return;
         server.role_began = now_;
         if (server.role == Role::pre_candidate || server.role == Role::candidate)
@@ -219,6 +225,7 @@ void Model::follow_state(const TrackedEvent& event, TrackedServer& server) {
     if (kind == TraceKind::leased) server.leading.lease_end = {static_cast<std::int64_t>(record.b)};
     if (kind == TraceKind::replaced) server.is_replacement = true;
     if (kind == TraceKind::unreported) unreported_.set(record.label);
+    // A stalled thread may block the whole server, for `record.a` microseconds.
     if (kind == TraceKind::stalled)
         server.disturbed_until =
             std::max(server.disturbed_until, now_ + Duration{static_cast<std::int64_t>(record.a)});
@@ -230,6 +237,8 @@ void Model::follow_log(const sim::Record& record, TrackedServer& server) {
     const auto kind = static_cast<TraceKind>(record.kind);
     const std::uint64_t index = record.a;
     if (kind == TraceKind::committed) {
+        // An append that leaves at this instant may have been built before the commit. So keep the
+        // earlier commit index for the check `stale_commits`.
         if (std::exchange(server.committed_at, now_) < now_)
             server.committed_before = server.committed;
         server.committed = index;
@@ -243,6 +252,7 @@ void Model::follow_log(const sim::Record& record, TrackedServer& server) {
     } else if (kind != TraceKind::appended && kind != TraceKind::truncated) {
         return;
     }
+    // All three events replace the log from `index` on. A snapshot leaves its last entry there.
     server.log.resize(index - 1);
     if (server.last_change >= index) server.last_change = 0;
     if (kind != TraceKind::truncated) server.log.push_back({record.term, now_});

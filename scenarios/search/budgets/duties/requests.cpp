@@ -33,6 +33,8 @@ void expect_handover(Model& model, TrackedServer& server) {
 // Checks that TimeoutNow goes to a suitable server. A leader that is being removed may hand over
 // without a request, but then to the voter with the longest log.
 void on_timeout_now_sent(Model& model, TrackedServer& server, NodeId to) {
+    // A removed leader may send TimeoutNow after it has stepped down, so don't require leads(). It
+    // must have led in this term, or there is no Peer to look at.
     if (server.leading.peers.empty() || server.leading.term != server.term) return;
     server.leading.got_timeout_now.insert(to);
     const Peer& successor = server.peer(to);
@@ -46,6 +48,8 @@ void on_timeout_now_sent(Model& model, TrackedServer& server, NodeId to) {
             server.leading.asked_to_transfer = model.now();
     } else if (!server.is_voter() && !server.leading.transfer_targets.contains(to) &&
                server.synced < model.now()) {
+        // Compare the most that the leader can know of its successor with the least that it must
+        // know of any responsive voter.
         std::uint64_t longest_match = 0;
         for (const NodeId id : server.members.voters())
             if (model.is_within_timeout(server, server.peer(id).last_reply))
@@ -81,6 +85,7 @@ void on_members_changed(Model& model, const TrackedEvent& event) {
         server.members.is_joint())
         return;
     const NodeSet target = server.leading.change->target.voters();
+    // A detour adds a voter that the request doesn't name, or removes one that it names.
     const bool is_detour =
         !(after - before - target).is_empty() || !((before - after) & target).is_empty();
     const bool is_partial = server.leading.change->method == raft::ChangeMembers::Method::joint &&
@@ -121,6 +126,7 @@ void on_asked_to_change(Model& model, TrackedServer& server, const raft::ChangeM
     server.leading.asked_to_change = model.now();
     if (request.target == server.members || model.may_be_transferring(server)) return;
     if (!request.target.voters().contains(server.id)) return;  // a leader needn't remove itself
+    // Expect nothing unless each new voter has caught up lately, and under the present members.
     for (const NodeId id : request.target.voters() - server.members.voters()) {
         const Time caught_up = server.peer(id).caught_up;
         if (!server.members.learners().contains(id) ||
@@ -139,6 +145,8 @@ void on_asked_to_change(Model& model, TrackedServer& server, const raft::ChangeM
 void watch_requests(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     const NodeId peer = event.record.peer;
+    // This comes before the test of leads(), because a removed leader may call its successor after
+    // it has stepped down.
     if (event.is(Trigger::sends)) {
         const MessageKind kind = event.message->kind;
         if (kind == MessageKind::timeout_now) on_timeout_now_sent(model, server, peer);
@@ -152,6 +160,7 @@ void watch_requests(Model& model, const TrackedEvent& event) {
         server.leading.asked_to_transfer = model.now();
     if (event.is(Trigger::changes_members)) on_members_changed(model, event);
     if (server.leading.transfer_began == long_ago || !is_transferring(model, server)) return;
+    // watch_leaders() has already seen this event, and has noted whether it raised the match index.
     if (event.is(Trigger::gets) && event.can_handle_now && peer == server.leading.successor &&
         server.peer(peer).match_rose_at == model.seq())
         expect_handover(model, server);

@@ -36,6 +36,7 @@ void on_snapshot_taken(Model& model, const TrackedEvent& event) {
                           std::max(index, server.committed) < server.snapshot + fewest_new_entries;
     model.count_case("early_snapshots", server, {.is_neglected = is_early});
     server.snapshot = index;
+    // watch_snapshots() treats a save with the same cause as the save of this snapshot.
     server.snapshot_step = event.record.cause;
     std::uint64_t last_unneeded = index - std::min(index, model.raft.keep);
     for (const NodeId id : server.leads() ? server.others() : NodeSet()) {
@@ -59,10 +60,14 @@ void on_transfer_begun(Model& model, const TrackedEvent& event, Peer& peer) {
     const TrackedMessage& chunk = *event.message;
     if (model.has(Feature::keep)) {
         model.count_done("uncompacted_logs", server);
+        // Blame the leader only if it certainly acts on `peer.match`: it isn't still reacting to an
+        // earlier reply, the chunk didn't wait for a save, and the follower still has those
+        // entries.
         const bool knows_match = model.now() - peer.previous_any_message > model.immediate_limit &&
                                  model.is_within_timeout(server, peer.last_reply) &&
                                  server.synced < model.now() &&
                                  model[event.record.peer].last() >= peer.match;
+        // A server that has installed a snapshot has no entries before it, whatever `keep` says.
         const bool should_have_entries =
             peer.match > server.installed_snapshot &&
             peer.match + model.raft.keep >= std::max(server.snapshot, chunk.index);
@@ -70,6 +75,8 @@ void on_transfer_begun(Model& model, const TrackedEvent& event, Peer& peer) {
                          {.is_neglected = knows_match && should_have_entries});
     }
     const TrackedMessage* previous = peer.chunk;
+    // In a loop, the follower has either installed the previous snapshot, or acknowledged
+    // nothing new since that snapshot's last chunk left.
     const bool is_loop = previous != nullptr && !peer.snapshot_abandoned &&
                          chunk.index <= server.snapshot &&
                          chunk.index < previous->index + short_backlog &&
@@ -92,6 +99,7 @@ void on_chunk_sent(Model& model, const TrackedEvent& event, Peer& peer) {
     if (message.has_details && message.end == message.offset) return;  // a heartbeat
     const bool is_same = is_same_snapshot(peer.chunk, message);
     if (!is_same) on_transfer_begun(model, event, peer);
+    // Another chunk restarts the count of repetitions. If `is_same`, then `peer.chunk` is set.
     if (!is_same || message.offset != peer.chunk->offset || !peer.gets_snapshot)
         peer.resends = {long_ago, long_ago};
     // When held replies arrive together, a leader may answer each of them with the same chunk.

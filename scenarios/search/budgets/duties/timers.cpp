@@ -44,6 +44,8 @@ void look_at_election_timer(Model& model, TrackedServer& server) {
 void look_at_timers(Model& model, TrackedServer& server) {
     if (!server.leads()) return look_at_election_timer(model, server);
     look_at_quorum(model, server);
+    // The change is committed, so the leader must now leave the joint configuration, or step down
+    // if it is no longer a voter.
     if (server.is_settled() && (server.members.is_joint() || !server.is_voter()))
         model.expect_in_role(
             "unfinished_changes", server, model.heartbeat_limit,

@@ -33,6 +33,7 @@ void on_vote_request(Model& model, const TrackedEvent& event) {
     const bool has_lost_leader =
         !server.leads() && model.time_since(server, last_contact) > model.raft.election.min * 5 / 4;
     const bool is_free_to_vote = message.is_for_transfer || has_lost_leader;
+    // Without CheckQuorum and leases, a live leader is no excuse for ignoring a real vote request.
     const bool must_listen = !is_pre_vote && !model.raft.check_quorum &&
                              model.has(Feature::no_check_quorum) &&
                              model.raft.reads != ReadMethod::lease;
@@ -45,16 +46,16 @@ void on_vote_request(Model& model, const TrackedEvent& event) {
                      [&link, &server, seq, may_find_leader] {
                          return link.answered > seq || (may_find_leader && server.leads());
                      });
-    const bool has_vote =
+    const bool can_still_vote =
         message.term > server.term || (!is_pre_vote && server.leader == nobody &&
                                        (server.vote == nobody || server.vote == candidate));
-    if (!is_free_to_vote || !has_vote || may_be_behind) return;
+    if (!is_free_to_vote || !can_still_vote || may_be_behind) return;
     if (server.leader != nobody && !message.is_for_transfer)
         return;  // a voter with a leader may refuse
     // With priorities, a voter may prefer itself or a third server to this candidate.
     if (model.traits.has_priorities) return;
     // It may have handled another message first, so a newer term, log, or vote also excuses a
-    // refusal.
+    // refusal. is_behind() has a value, because an unknown log has set `may_be_behind`.
     model.expect("refused_votes", server, model.heartbeat_limit,
                  [&server, &link, &message, seq, candidate] {
                      return link.last_grant_or_ack > seq || server.term > message.term ||
@@ -126,6 +127,7 @@ void watch_voters(Model& model, const TrackedEvent& event) {
     } else if (event.is(Trigger::changes_term)) {
         const TrackedMessage* cause = server.cause_of(event.record);
         // If n1 is in term 5 and says so in its request, n2 only catches up by entering term 5.
+        // Another message with that term, or a TimeoutNow, would also explain the new term.
         if (cause != nullptr && cause->kind == MessageKind::pre_vote &&
             cause->term > cause->senders_term && cause->term == event.record.term &&
             server.highest_term_heard < cause->term && server.role == Role::follower &&
