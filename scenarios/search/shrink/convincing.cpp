@@ -45,9 +45,11 @@ void add_with_write(Draft draft, std::size_t position, ClientOperation put,
     insert(draft, position,
            {{}, FaultStep{.fault = retries, .lasting = seconds(2), .is_precaution = true}});
     insert(drafts.emplace_back(draft), position, {{}, put});
+    // The other drafts wait for the write's outcome, which needs a name.
     put.name = "witness";
     insert(draft, position, {{}, put});
-    const Await acknowledged{{HasOutcome{put.name, {Outcome{}}}, {}}, {}, seconds(2)};
+    const Outcome succeeded{};  // its default kind is `ok`
+    const Await acknowledged{{HasOutcome{put.name, {succeeded}}, {}}, {}, seconds(2)};
     constexpr std::size_t most_variants = 2;
     std::size_t variants = 0;
     // The last step is the final read, which keeps its time.
@@ -150,6 +152,7 @@ std::vector<Draft> with_gentler_crashes(const Draft& draft) {
         const auto original_style =
             std::exchange(crash->style, is_kill ? CrashStyle::stopped : CrashStyle::killed);
         drafts.push_back(gentler);
+        // Undo the change, so that each variant differs from the draft in only one crash.
         crash->style = original_style;
     }
     return drafts;
@@ -191,6 +194,8 @@ std::vector<Draft> with_write_and_final_read(const Draft& draft) {
     ClientOperation put = get;
     make_put(put, draft);
     std::vector<Draft> drafts;
+    // The first pass keeps the draft's own seed, and later ones use 1, 2, and so on. Each pass
+    // begins with the latest position.
     for (std::uint64_t seed = 1; drafts.size() < most_drafts; reading.setup.seed = seed++)
         for (std::size_t position = reading.steps.size();
              position-- > 0 && drafts.size() < most_drafts;)

@@ -73,6 +73,7 @@ std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
     Repairs repairs;
     std::string faults;
     for (const sim::Record& event : trace.records) {
+        // The repairs are the events that the phase's first step has caused directly.
         if (event.cause != start.seq) continue;
         const std::optional<sim::Fault> fault = sim::fault_of(trace, event.seq);
         repairs.note(event, fault);
@@ -83,6 +84,7 @@ std::string repairs_at(const sim::Record& start, const sim::Trace& trace) {
         else
             faults += sim::fault_as_step(trace, event.seq) + "\n";
     }
+    // Disks mend before the servers restart, as Repairs::restarts() assumes.
     return repairs.text() + faults;
 }
 
@@ -108,6 +110,7 @@ std::string wait_for(Duration pause) {
 
 // Returns the steps for what the liveness phase did after its repairs. The clients write the
 // numbers after `value`.
+// REQUIRES: the trace has a liveness phase.
 std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const Finding& failure,
                           std::uint64_t value) {
     const sim::Record& start = *start_of_phase(trace);
@@ -120,14 +123,18 @@ std::string rest_of_phase(const Scenario& plain, const sim::Trace& trace, const 
     };
     for (const sim::Record& event : trace.records) {
         if (event.seq <= start.seq || event.seq > failure.event) continue;
+        // repairs_at() has already written the faults that the start of the phase caused.
         if (event.kind == sim::Kind::fault_on && event.cause != start.seq)
             add(event.time, sim::fault_as_step(trace, event.seq));
         if (!has_kind(event, kv::TraceKind::invoke)) continue;
+        // If the scenario has no clients, with_phase_as_steps() adds c1.
         const std::string client_name = name_of(plain.setup.clients == 0 ? client(1) : event.node);
         add(event.time, static_cast<kv::OperationKind>(event.label) == kv::OperationKind::get
                             ? fmt::format("{} get {}", client_name, key)
                             : fmt::format("{} put {} {}", client_name, key, ++value));
     }
+    // Without a liveness phase, the run ends with its last step, so wait until just after the
+    // failure.
     return text + wait_for(failure.at + microseconds(1) - now);
 }
 
@@ -172,6 +179,7 @@ std::vector<Draft> with_phase_as_steps(const Scenario& plain, const sim::Trace& 
             followed_by(head, repairs + rest_of_phase(plain, trace, failure, variant * 10));
         if (!draft) break;
         draft->setup.limit = std::max(draft->setup.limit, failure.at - Time{} + seconds(2));
+        // Only the first variant also gets a draft that ends right after the failure's time.
         if (variant == 0) drafts.push_back(*draft);
         draft->rest = draft->rest + seconds(1);
         drafts.push_back(std::move(*draft));

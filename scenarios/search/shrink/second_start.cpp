@@ -43,6 +43,7 @@ Scenario small_chain_like(const Scenario& model, std::uint64_t seed) {
     setup.learners = 0;
     setup.spares = 0;
     setup.logs.clear();
+    // This setting names servers, which the smaller cluster may lack.
     setup.raft.own_election_of = Setup().raft.own_election_of;
     setup.raft.own_election = Setup().raft.own_election;
     swarm.fixed.erase(Setting::clients);
@@ -62,6 +63,7 @@ Scenario small_chain_like(const Scenario& model, std::uint64_t seed) {
 void Shrinker::start_again_with_three_servers() {
     if (!is_large_and_lucky(best_.scenario)) return;
     Shrunk first_result = best_;
+    // A chain only has to fail in the same way. No client needs to see a wrong answer, too.
     needs_wrong_answer_ = false;
     std::optional<Scenario> failing_chain;
     std::uint64_t events = 0;
@@ -76,11 +78,13 @@ void Shrinker::start_again_with_three_servers() {
             return false;
         });
     }
+    // Lift the limit from the first result, because an unshrunk chain may have far more events.
     most_events_ = default_max_events;
     // The user sees no step backwards while the chain shrinks.
     const Report report = std::exchange(report_, {});
     if (failing_chain && adopt_first({*failing_chain})) shrink_best();
     report_ = report;
+    // Whichever result stays, it reports the runs of both attempts.
     first_result.runs = best_.runs;
     if (best_.scenario.steps.size() > std::max(first_result.scenario.steps.size(), readable_steps))
         best_ = std::move(first_result);

@@ -76,12 +76,14 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     // Copy the user's settings to the opening. Only these may change it, because its steps don't
     // depend on them.
     const std::set<Setting> harmless{mutation, option, raft_audit};
+    // Both lists have the same order, and each row points into its setup.
     const SettingRows users_rows = setting_rows(users_setup);
     const SettingRows opening_rows = setting_rows(swarm.base.setup);
     for (std::size_t i = 0; i < users_rows.size(); ++i) {
         if (!harmless.contains(users_rows[i].setting) &&
             !swarm.fixed.contains(users_rows[i].setting))
             continue;
+        // Any other setting that the user has fixed must already have that value in the opening.
         const Setup before = swarm.base.setup;
         copy_value(users_rows[i], opening_rows[i]);
         if (!harmless.contains(users_rows[i].setting) && swarm.base.setup != before)
@@ -89,6 +91,7 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     }
     if (!swarm.fixed.contains(clients))
         swarm.base.setup.clients = std::max(opening.setup.clients, clients_of_opponent);
+    // The swarm draws only the settings that the opening's text doesn't mention, and `liveness`.
     for (const SetupLine& line : opening.source.setup)
         for (const Setting setting : line.settings)
             if (setting != liveness && !harmless.contains(setting)) swarm.fixed.insert(setting);
@@ -100,6 +103,7 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
 // dropped, because they needn't hold in a variant, and so is one of twelve faults and requests.
 // Waits, repetitions, and loads get other lengths, and are kept short.
 std::optional<Action> varied(Action action, const Draws& draws) {
+    // A watch is an assertion that also takes time, so keep only its time.
     if (const auto* watch = std::get_if<Watch>(&action))
         action = Wait{watch->lasting.value_or(Duration{})};
     const bool acts =
@@ -144,6 +148,7 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     Scenario head;
     head.setup = random_setup(draws, *fitted_swarm);
     head.setup.seed = seed;
+    // With other settings and missing steps, a step may time out or match no server.
     head.setup.is_lenient = true;
     const std::vector<Step>& steps = opening.value().steps;
     const auto step_count = static_cast<std::uint32_t>(steps.size());
@@ -155,6 +160,7 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
         head.steps.emplace_back().action = std::move(*action);
         head.steps.back().depth = steps[i].depth;
     }
+    // The random steps come as text, so print the head, and parse both together.
     label(head);
     Result<Scenario> whole =
         parse(fmt::format("# It begins like @{}.\n\n{}\n{}", chosen.name, print(head),

@@ -52,6 +52,7 @@ std::int64_t events_of_one_server(const Scenario& scenario, const Swarm& swarm) 
     Duration time = setup.raft.election.max * 4 + time_of_service_check(setup, swarm);
     std::int64_t rounds = 1;  // of the latest `repeat`
     for (const Step& step : scenario.steps) {
+        // A step at depth 0 is outside every `repeat` block.
         if (step.depth == 0) rounds = 1;
         events += events_per_step * rounds;
         if (const auto* repeat = std::get_if<Repeat>(&step.action))

@@ -131,6 +131,7 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     const Draws& dials = chain.dials;
     const std::uint32_t percent_kept = dials["share"].any_of({50U, 80U});
     std::vector<Move> operations = weighted_subset(operations_for(chain), percent_kept, dials);
+    // Writes are never left out, because without them, logs never differ.
     add_weighted(writing_for(chain), dials, operations);
     const std::vector<Move> freezes =
         weighted_subset(freezes_for(chain), percent_kept * 7 / 10, dials);
@@ -148,7 +149,9 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
         if (!dials["never awaits"].one_in(5))
             script.add("await leader within {}", chain.timeouts(2));
         write_one_of(operations, chain);
-        if (chain.happens(dials["reads"].any_of({30U, 80U}))) chain.get(chain.server(30));
+        constexpr std::uint32_t percent_via_leader = 30;
+        if (chain.happens(dials["reads"].any_of({30U, 80U})))
+            chain.get(chain.server(percent_via_leader));
         script.wait_up_to(chain.pace * 2);
     }
     return game_of(script);

@@ -77,6 +77,8 @@ class ChainSetup {
         const std::int64_t trips = leadership_ == Leadership::steady
                                        ? draws_["trips"].any_of({6, 12})
                                        : draws_["trips"].any_of({3, 3, 6});
+        // This also sets the latency and the sync time. Its first call below only measures, and the
+        // second one leaves the final values.
         const auto election_with = [&](std::int64_t slowdown) {
             if (is_free(Setting::network_latency))
                 setup_.network.latency = {latency.min * slowdown, latency.max * slowdown};

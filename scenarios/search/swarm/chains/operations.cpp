@@ -144,6 +144,7 @@ void strand_leader(Chain& chain) {
     Script& script = chain.script;
     const std::string lasting = chain.time_of_freeze();
     script.add("await leader within {}", chain.timeouts(2));
+    // Sometimes the leader is cut off in the middle of other work.
     if (chain.happens(50)) begin_task(chain);
     script.wait_up_to(chain.trip);
     if (chain.happens(50))
@@ -157,6 +158,7 @@ void strand_leader(Chain& chain) {
         script.add("elect one of voters except leader within {}", chain.timeouts(3));
     else
         script.add("wait {}", chain.timeouts(3));
+    // From here on, `leader` selects the successor, if one was elected.
     chain.put("leader");
     script.wait(chain.trip * 2);
     chain.victim = "former leader";

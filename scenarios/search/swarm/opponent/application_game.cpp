@@ -44,6 +44,7 @@ class ApplicationGame {
             script_.one_of(script_.draw().one_in(4) ? script_.servers() : voters());
         add_client_requests(victim);
         if (script_.uses_tactic("members", 4)) administer();
+        // With fewer than three voters, the others couldn't commit without the victim.
         if (voters().size() > 2 && script_.uses_tactic("lag", 2))
             let_fall_behind(victim);
         else if (!operations_.empty() && script_.uses_tactic("background work", 2))
@@ -102,6 +103,7 @@ class ApplicationGame {
         operate(nobody, script_.draw().between(0, 2));
         if (script_.may_use(Feature::snapshots)) script_.add("snapshot leader");
         script_.wait_up_to(script_.timeout() * script_.draw().any_of({1, 1, 8}));
+        // One of these three steps ends the fault that was drawn above.
         script_.add("heal\nresume {0} just in case\nrestart {0} just in case", name);
         if (script_.uses_tactic("while catching up", 3)) schedule_crash(name);
         add_client_requests(victim);

@@ -46,9 +46,11 @@ void bring_leader_back(Script& script) {
     elect_among(others, rival, script);
     const bool overwrites = is_slow || draws["overwrites"].one_in(2);
     if (overwrites && script.may_use(Feature::snapshots)) {
+        // Let the rival commit its first entry, so that its snapshot covers that index.
         write_to(others, 0, script);
         script.add("snapshot {}", name_of(rival));
     }
+    // The rival either overwrites the first leader's entries, or reaches nobody.
     write_to(overwrites ? others | alone : NodeSet::of(rival), draws["own writes"].between(0, 1),
              script);
 
@@ -57,17 +59,21 @@ void bring_leader_back(Script& script) {
         script.wait_up_to(script.trip() * 2);
         return elect_among(voters - alone, rival, script);
     }
+    // The new entry is durable on only a minority. A slow leader's own copy isn't durable yet, so
+    // its group has one more server.
     const NodeSet group =
         script.random_superset(alone, others | alone, minority_size + (is_slow ? 1 : 0));
     if (is_slow) script.delay_syncs(first, script.timeout());
     write_to(group, 1, script);
     if (holds_answers) {
+        // The old replies must arrive, but their senders must not get the new entry.
         script.add("cut {} -> {} for {}", name_of(first), names_of(minority_group - alone),
                    to_text(script.trip()));
         script.connect_only(group | minority_group);
         script.add("release");
         script.wait(script.trip() / 2);
     }
+    // A leader without the new entry overwrites it, which exposes a wrong commit.
     elect_among(voters - group, script.one_of(others - group), script);
 }
 
@@ -81,6 +87,7 @@ void bring_leader_back_to_follow(Script& script) {
     const NodeId rival = script.one_of(script.position[first].voters & others);
     script.add("hold append_entries_reply from {} to {}", names_of(script.servers()),
                name_of(first));
+    // This write reaches the followers, and so produces the replies that are held.
     script.write(first, Script::Answer::ignored);
     script.wait(script.trip());
     script.connect_only(NodeSet::of(first));
@@ -90,6 +97,7 @@ void bring_leader_back_to_follow(Script& script) {
     elect_among(others, rival, script);
     write_to(others, draws["own writes"].between(1, 3), script);
     if (script.may_use(Feature::snapshots)) script.add("snapshot {}", name_of(rival));
+    // Reconnect the first leader, so that it follows the rival before the replies arrive.
     write_to(script.servers(), 0, script);
     script.add("release");
     script.delay_syncs(first, script.timeout());
@@ -106,17 +114,22 @@ void depose_unnoticed(Script& script) {
     if (others.is_empty()) return;
     const std::string links = fmt::format("from {} to {}", names_of(others), name_of(old_leader));
     const std::string lasting = to_text(script.timeout() * 3);
+    // In the partial variant, no reply is held, and the old leader loses only one follower.
     const bool is_partial = draws["partial"].one_in(4);
     if (!is_partial) script.add("hold append_entries_reply {}", links);
+    // With a frozen clock, the old leader doesn't step down for lack of a quorum. That would break
+    // even a correct lease.
     if (!script.has_leases() && draws["frozen"].one_in(2))
         script.add("clock {} freezes for {}", name_of(old_leader), lasting);
     script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() + script.setup().raft.heartbeat * draws["rounds"].between(0, 1));
     script.add("cut {} -> {} for {}", name_of(old_leader),
                is_partial ? name_of(script.one_of(others)) : names_of(others), lasting);
+    // Either message would tell the old leader of the new term.
     for (const char* kind : {"append_entries", "request_vote"})
         script.add("drop {} {} for {}", kind, links, lasting);
     if (script.has_leases()) {
+        // A leader that counts its lease from the arrival of these replies holds it too long.
         script.wait(script.setup().raft.election.min * draws["late"].any_of({0, 3}) / 4);
         script.add("release");
     }
@@ -141,6 +154,7 @@ void restart_under_lease(Script& script) {
     script.add("hold request_vote from {} to {}", name_of(rival), all_servers);
     script.add("cut {} -> {} for {}", name_of(old_leader), name_of(rival),
                to_text(script.timeout() * 2));
+    // Meanwhile, the rival times out, and its vote requests are held.
     script.wait(script.timeout() + script.trip());
     script.connect_only(followers | NodeSet::of(rival));
     script.reboot(followers - NodeSet::of(rival));
@@ -158,6 +172,7 @@ void leave_change_open(Script& script) {
     const NodeSet voters = script.position[first].voters;
     const NodeSet learners = script.servers() - voters;
     script.connect_only(NodeSet::of(first));
+    // The first learner comes right after the voters, so this step promotes it.
     if (script.setup().learners > 0 && voters.size() % 2 == 1)
         script.add("add n{} for 1ms", script.setup().nodes + 1);
     else
@@ -168,6 +183,8 @@ void leave_change_open(Script& script) {
     const NodeId rival = script.position.leader;
     if (others.size() < 3 || script.draw().one_in(3))
         return write_to(learners | NodeSet::of(rival), 1, script);
+    // The competing change removes the first leader, and reaches only the smallest majority of the
+    // remaining voters.
     script.position[rival].voters = others;
     const NodeSet group =
         script.random_superset(NodeSet::of(rival), others, script.position.majority_for(rival));
@@ -189,12 +206,16 @@ void campaign_with_old_members(Script& script) {
     const NodeId slow = script.one_of(old_voters - leader);
     const NodeSet rivals =
         script.random_superset(NodeSet::of(slow), old_voters - leader, old_voters.size() / 2 + 1);
+    // After this many changes, the servers outside `rivals` outnumber the rivals that still vote.
+    // Additions come first, and removals make up for a lack of further servers.
     const std::uint32_t changes = rivals.size() - (old_voters - rivals).size() + 1;
     const NodeSet added = script.random_superset({}, script.servers() - old_voters, changes);
     const NodeSet removed =
         script.random_superset({}, rivals - NodeSet::of(slow), changes - added.size());
     if ((old_voters - removed).size() < script.fewest_voters()) return;
     const Duration time_per_change = two_digits(script.round() * 8);
+    // The delay outlasts all changes and the election after them. A Raft that adopts a
+    // configuration only when it applies the entry keeps the old voters that long.
     script.add("apply {} slow by {}", names_of(rivals),
                to_text(time_per_change * changes + script.timeout() * 8));
     for (const NodeId id : added | removed) {
@@ -219,6 +240,7 @@ void race_candidates(Script& script) {
     const NodeSet others = voters - NodeSet::of(slow, fast);
     const std::string all_servers = names_of(script.servers());
     const std::string timeout = to_text(script.timeout());
+    // With PreVote, a server whose log is behind would never become a candidate.
     const bool is_behind = !script.setup().raft.pre_vote && draws["behind"].one_in(2);
     if (is_behind) write_to(script.servers() - NodeSet::of(slow), 1, script);
     script.repair();
@@ -232,6 +254,7 @@ void race_candidates(Script& script) {
             "for {2}",
             name_of(fast), name_of(slow), timeout);
     else
+        // The voters don't hear from the winner, so only their saved vote stops the loser.
         script.add("hold append_entries from {} to {} for {}", name_of(fast), all_servers, timeout);
     script.hasten_election(fast);
     script.add("await {} is leader within {}", name_of(fast), timeout);
@@ -243,6 +266,7 @@ void race_candidates(Script& script) {
     script.wait(script.trip());
     script.position.previous = slow;
     script.position.leader = fast;
+    // If the loser has wrongly won, too, this write goes to a second leader of the term.
     script.write(slow, Script::Answer::awaited);
 }
 

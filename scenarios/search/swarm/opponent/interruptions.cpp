@@ -28,6 +28,7 @@ void interrupt_exchange(Script& script, NodeId peer) {
 // that the leader still reaches.
 void interrupt_change(Script& script) {
     const Draws draws = script.draw();
+    // This is a reference, so that the script expects the new voters from here on.
     NodeSet& voters = script.position[script.position.leader].voters;
     const NodeSet absent = voters - script.reached();
     const NodeSet newcomers = script.reached() - voters;
@@ -68,14 +69,14 @@ void read_during_demotions(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeSet voters = script.position[leader].voters;
     const NodeSet few = script.random_superset(NodeSet::of(leader), voters, script.fewest_voters());
-    const Duration change = script.round() * 2;
+    const Duration time_per_change = script.round() * 2;
     for (int round = 0; round < 3 && few != voters; ++round) {
         script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
         script.wait_up_to(script.trip() * 2);
         script.read(leader, Script::Answer::ignored);
-        script.wait(change);
-        script.add("members {} for {}", names_of(voters), to_text(change));
-        script.wait(change);
+        script.wait(time_per_change);
+        script.add("members {} for {}", names_of(voters), to_text(time_per_change));
+        script.wait(time_per_change);
     }
 }
 
@@ -99,6 +100,7 @@ void interrupt_transfer(Script& script) {
     if (!phase.empty())
         script.add("await {} is {} within {}", name_of(heir), phase, to_text(script.timeout()));
     if (draws["fails"].one_in(2)) return interrupt_exchange(script, heir);
+    // If the leader has no voting follower, `heir` is any server, and may be the leader itself.
     script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
     script.elect(heir);
     read_from_old_leader(script);
@@ -149,6 +151,8 @@ void interrupt_candidate(Script& script) {
         script.add("await {} is candidate within {}", name, to_text(script.timeout() * 2));
     };
     script.connect_only(script.servers());
+    // With this disk, no save ends before the restart. So the candidate forgets its new term, and
+    // may campaign in the same term again.
     if (!script.draw().one_in(4))
         script.add("disk {} slow by {}", name, to_text(script.timeout() * 10));
     script.write(leader, Script::Answer::awaited);
@@ -180,11 +184,13 @@ void interrupt_voter(Script& script) {
     script.reboot(NodeSet::of(stale));
     script.elect(script.one_of(followers - voters));
     script.add("crash {} just in case\nrestart {} just in case", name_of(stale), names);
+    // The voters come back, and get a write of the new leader, which the old one misses.
     script.wait(script.setup().raft.heartbeat);
     script.write(script.position.leader, Script::Answer::awaited);
     script.wait(script.trip());
     script.position.replicate(followers);
     script.add("crash {} just in case", names_of(followers - voters));
+    // With everyone else down, the voters time out. Their next saves are those of a new term.
     script.add("crash {} after {} #{}", names, draws.one_in(4) ? "write" : "sync",
                draws.between(1, 3));
     script.add("await {} is down within {}", names, timeout);
@@ -203,10 +209,10 @@ void interrupt_follower(Script& script) {
     script.connect_only(script.servers());
     for (const NodeId id :
          script.random_superset({}, voting_followers(script), script.draw().between(1, 3))) {
-        const bool is_mute = script.draw().one_in(3);
+        const bool loses_rejections = script.draw().one_in(3);
         script.add("isolate {} for {}", name_of(id),
-                   to_text(script.trip() + (is_mute ? Duration{} : script.timeout())));
-        if (is_mute) {
+                   to_text(script.trip() + (loses_rejections ? Duration{} : script.timeout())));
+        if (loses_rejections) {
             script.write(script.position.leader, Script::Answer::ignored);
             script.add("drop append_entries_reply from {} to all for {}", name_of(id),
                        to_text(script.timeout() * 2));

@@ -89,8 +89,11 @@ void Script::connect_only(NodeSet group) {
         if (!(group - before).is_empty())
             add("{} {} just in case", crashes ? "restart" : "resume", names_of(group - before));
     } else if (others.is_empty()) {
-        add("partition {} | rest for 1us", names_of(before));  // `heal` would free held messages
+        // A new partition replaces the old one, and ends at once. `heal` would free held messages.
+        add("partition {} | rest for 1us", names_of(before));
     } else {
+        // A server that no group names is alone, so naming only one of the others isolates them
+        // all.
         add("partition {} | {}", names_of(group),
             exclusion_ == Exclusion::partition ? names_of(others) : name_of(others.lowest()));
     }

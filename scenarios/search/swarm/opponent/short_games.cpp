@@ -23,6 +23,7 @@ class ShortGame {
     // newer read, which they must not confirm.
     void repeat_a_read() {
         const NodeId reader = script_.one_of(followers());
+        // These followers answer in time, and form a majority with the leader.
         const NodeSet prompt =
             script_.random_superset(NodeSet::of(reader), followers(), voters().size() / 2);
         script_.freeze_clock(leader_);
@@ -38,6 +39,7 @@ class ShortGame {
         replace_leader();
         script_.read(leader_, ignored);
         script_.wait(script_.trip());
+        // The old leader must get the held messages, but must not learn of the new term.
         for (const char* kind : {"append_entries", "request_vote"})
             script_.add("drop {} {}", kind, to_leader(others_));
         script_.add("cut {} -> {}", name_of(leader_), names_of(others_));
@@ -83,6 +85,7 @@ class ShortGame {
     void change_step_by_step() {
         for (std::uint32_t changes = draws_.between(2, 4); changes > 0; --changes) {
             const Draws draws = script_.draw();
+            // Without replies, the followers get the change, but this leader can't commit it.
             const bool is_unconfirmed = draws["unconfirmed"].one_in(3);
             if (is_unconfirmed)
                 script_.add("drop append_entries_reply from all to leader for {}",
@@ -203,20 +206,20 @@ void play_short_game(Script& script) {
     ShortGame game(script);
     if (script.servers().size() == 1) return game.ask_after_a_power_cut();
 
-    std::vector subjects{&ShortGame::fill_a_window, &ShortGame::ask_after_a_power_cut};
+    std::vector games{&ShortGame::fill_a_window, &ShortGame::ask_after_a_power_cut};
     if (script.may_use(Feature::membership)) {
-        subjects.insert(subjects.end(), 2, &ShortGame::change_during_an_absence);
-        subjects.insert(subjects.end(), 2, &ShortGame::change_step_by_step);
+        games.insert(games.end(), 2, &ShortGame::change_during_an_absence);
+        games.insert(games.end(), 2, &ShortGame::change_step_by_step);
     }
     if (script.setup().nodes >= 2 && script.may_use(Feature::transfers))
-        subjects.push_back(&ShortGame::fail_a_transfer);
+        games.push_back(&ShortGame::fail_a_transfer);
     if (script.setup().nodes >= 3) {
-        subjects.push_back(&ShortGame::campaign_without_replies);
-        subjects.insert(subjects.end(), 2, &ShortGame::return_with_open_requests);
+        games.push_back(&ShortGame::campaign_without_replies);
+        games.insert(games.end(), 2, &ShortGame::return_with_open_requests);
         if (script.setup().raft.reads != ReadMethod::log)
-            subjects.insert(subjects.end(), 3, &ShortGame::repeat_a_read);
+            games.insert(games.end(), 3, &ShortGame::repeat_a_read);
     }
-    (game.*subjects[draws.index_below(subjects.size())])();
+    (game.*games[draws.index_below(games.size())])();
 }
 
 // Ends the script with a write whose appends or replies are lost, so the leader must resend them by

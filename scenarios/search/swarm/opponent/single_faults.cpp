@@ -22,6 +22,7 @@ class SingleFault {
     // server which waits for this message forever.
     void lose_one_message() {
         if (!draws_["up to date"].one_in(3)) leave_peer_behind();
+        // Draw the task before the message, because draw_task() sets `kinds_`.
         const Task task = draw_task();
         const bool is_late = draws_["late"].one_in(3);
         const Draws draws = draws_["message"];
@@ -49,6 +50,7 @@ class SingleFault {
     // Isolates a server during a change of members, so that it and the others disagree about the
     // members.
     void cut_off_during_a_change() {
+        // one_of({}) chooses among all servers.
         const NodeId victim = draws_["leader"].one_in(3) ? leader_ : script_.one_of({});
         script_.add("let before = now");
         change_members();
@@ -117,6 +119,7 @@ class SingleFault {
             script_.connect_only(NodeSet::of(leader_));
             if (changes) change_members();
             write_to(NodeSet::of(leader_), draws["own writes"].between(1, 4), script_);
+            // The old leader, with entries that nobody else has, becomes the peer.
             std::swap(leader_, peer_);
         }
         script_.connect_only(script_.servers() - NodeSet::of(peer_));
@@ -126,6 +129,7 @@ class SingleFault {
         if (changes && !has_led) change_members();
         if (script_.may_use(Feature::snapshots) && draws["snapshot"].one_in(2)) {
             script_.add("snapshot {}", name_of(leader_));
+            // The peer may now need the snapshot, so lose_one_message() should aim at that.
             kinds_ = {"install_snapshot", "install_snapshot_reply"};
         }
         script_.connect_only(script_.servers());
@@ -184,6 +188,7 @@ void play_single_fault(Script& script) {
         faults.insert(faults.end(), 3, &SingleFault::cut_off_during_a_change);
     if (setup.nodes >= 3 && setup.nodes + setup.learners >= 4)
         faults.insert(faults.end(), 2, &SingleFault::strand_the_leader);
+    // The load of that game names the clients c1 to c3.
     if (script.may_use(Feature::snapshots) && setup.clients >= 3)
         faults.push_back(&SingleFault::overtake_a_slow_server);
     SingleFault game(script);

@@ -18,6 +18,7 @@ class TermOfGame {
         const NodeSet alone = NodeSet::of(candidate);
         // A correct Raft refuses a hopeless candidate, and a broken one may not.
         const bool is_hopeless = script_.uses_tactic("hopeless candidates", 4);
+        // A leader must lose its office before it can be elected again.
         if (candidate == position_.leader) script_.reboot(alone);
         if (!is_hopeless && !can_win(candidate))  // let the candidate catch up first
             write_to(script_.reached() | leader() | alone, 0, script_);
@@ -25,6 +26,8 @@ class TermOfGame {
             position_.majority_for(candidate) - (script_.uses_tactic("too few voters", 8) ? 1 : 0);
         NodeSet voters = alone;
         if (!is_hopeless) {
+            // Each random_superset() only fills the remaining places. So prefer supporters other
+            // than the old leader, then any supporter, and at last any voter.
             const NodeSet supporters = position_.supporters_of(candidate);
             voters = script_.random_superset(voters, (supporters - leader()) | alone, size);
             voters = script_.random_superset(voters, supporters, size);
@@ -82,6 +85,7 @@ class TermOfGame {
         NodeSet others;
         NodeSet rivals;  // those that can win, and lack entries of the leader
         for (const NodeId id : script_.servers() - leader()) {
+            // A server that knows that it is no voter doesn't campaign.
             if (!position_[id].voters.contains(id)) continue;
             others.insert(id);
             if (can_win(id) && position_[id].log < position_[position_.leader].log)
@@ -119,6 +123,8 @@ class TermOfGame {
             script_.wait_up_to(script_.trip() * 2);
         else
             script_.wait(script_.round() + script_.trip());
+        // Release what delay_messages_or_disk() has held for this server, in this or an earlier
+        // term.
         if (script_.uses_tactic("late answers", 2)) {
             script_.add("release any from {} to {}", names_of(script_.servers()),
                         name_of(leader_id));
@@ -196,6 +202,7 @@ void play_game(Script& script) {
     script.position.leader = script.position.previous = first;
     // Slow the first leader's clock, so that the other clocks are faster by exactly the drift
     // bound.
+    // With a bound of 25%, its drift is -20%, because 1 / 0.8 = 1.25.
     if (const Ratio bound = script.setup().raft.drift_bound;
         script.has_leases() && script.setup().clock.drift == Range<Ratio>())
         script.add("clock {} drift {}", name_of(first),
