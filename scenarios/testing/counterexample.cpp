@@ -105,6 +105,8 @@ std::string command_of_test(const std::filesystem::path& folder) {
                        selector.empty() ? "" : " " + shell_word(selector));
 }
 
+// Returns what the failure's folder must record so that the run can be repeated: the options, the
+// Raft, and the test's command. REQUIRES: `result` has a finding.
 scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
                                         const RunResult& result) {
     const scenarios::RunOptions& run = run_options();
@@ -116,6 +118,7 @@ scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
     origin.defaults = defaults_of(run.guest);
     origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
     origin.test_command = command_of_test(folder);
+    // The command line has neither the test's own Raft nor the code of its property.
     origin.needs_test =
         !origin.raft.empty() || result.findings.front().id == scenarios::failed_property;
     return origin;
@@ -158,10 +161,11 @@ std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const std::string& name, const PropertyExecutor& executor) {
     const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
-    std::error_code unknown;
+    std::error_code ignored_error;
     const std::string folder =
         std::filesystem::absolute(
-            std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name), unknown)
+            std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name),
+            ignored_error)
             .lexically_normal();
     const scenarios::FailureOrigin origin = origin_of_test(folder, found.result);
     TestFolderWriter writer(origin, executor);

@@ -84,6 +84,7 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
         settings_.push_back(setting.text);
     for (const scenarios::Project::Known& known : project.known)
         if (known.id) run_options().known.insert(known.id.text);
+    // A severity that the test has already set wins over the project's.
     if (!run_options().fail_on) run_options().fail_on = raft::gravity_named(project.fail_on.text);
     return mistakes_in(project, kept_, run_options().guest);
 }
@@ -122,6 +123,7 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
                                           scenarios::RunResult& result) {
     if (kept_.empty()) return {};
     const bool is_drawn = is_drawn_as_usual(scenario, *this);
+    // Count passing runs, too, because the frequency of a cause is its share of all random runs.
     if (is_drawn) causes_->count_random_run();
     if (result.findings.empty()) return {};
     const KeptFailure* owner = nullptr;
@@ -142,13 +144,15 @@ std::string TestProject::retry_kept() {
     std::string text = mistakes_;
     for (const KeptFailure& kept : kept_)
         for (const KeptExample& example : kept.examples) {
-            if (kept.entry) continue;
+            if (kept.entry) continue;  // it is listed as known, so it may still fail
             const scenarios::RetryResult& trial = retry_result_of(example);
             for (const scenarios::JudgedRun& run : trial.runs)
                 for (scenarios::FailedRun failed : run.failures) {
+                    // A retry is no random run, so it must not count toward a cause's frequency.
                     failed.is_drawn = false;
                     const bool is_back = trial.cause && has_cause(failed.pattern, *trial.cause);
                     if (!is_back && kept_failure_for(failed) != nullptr) continue;
+                    // Report only this failure, without the known ones of the same run.
                     scenarios::RunResult alone = run.result;
                     alone.verdict = failed.finding.verdict;
                     alone.findings = {failed.finding};
