@@ -111,10 +111,12 @@ Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
 // details give its targets and parameters. Returns nullopt for any other event.
 std::optional<Fault> fault_of(const Record& event, Details details) {
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return std::nullopt;
-    const auto kind = static_cast<std::uint8_t>(details.find(messages).value_or(any_kind));
+    const auto message_kind = static_cast<std::uint8_t>(details.find(messages).value_or(any_kind));
     if (event.label == partition_label) return Partition{details.groups(groups)};
     if (event.label == heal_label) return Heal{details.nodes(nodes)};
-    if (event.label == release_label) return Release{kind, details.nodes(from), details.nodes(to)};
+    if (event.label == release_label)
+        return Release{message_kind, details.nodes(from), details.nodes(to)};
+    // Copy the row's blank fault, and let FaultFromDetails fill in its parameters.
     FaultRow::What what = row_of(event).what;
     if (auto* fault = std::get_if<MachineFault>(&what)) {
         std::visit(FaultFromDetails{details}, *fault);
@@ -123,8 +125,8 @@ std::optional<Fault> fault_of(const Record& event, Details details) {
     auto* fault = std::get_if<LinkFault>(&what);
     if (fault == nullptr) return std::nullopt;
     std::visit(FaultFromDetails{details}, *fault);
-    const auto direction = static_cast<Direction>(details.find(both_ways) == 1);
-    return OnLinks{details.nodes(from), details.nodes(to), *fault, direction, kind};
+    const auto direction = details.find(both_ways) == 1 ? Direction::both_ways : Direction::one_way;
+    return OnLinks{details.nodes(from), details.nodes(to), *fault, direction, message_kind};
 }
 
 std::string fault_as_step(const Trace& trace, Seq seq) {

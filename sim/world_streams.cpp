@@ -50,6 +50,7 @@ void World::State::stall_write(std::uint32_t slot, DropCause why) {
     const Host* const receiver = hosts[packet.to.value].get();
     if (why == DropCause::down && receiver != nullptr && !receiver->has_lost_power)
         flow.is_reset = true;
+    // One retry resends all lost writes of the stream. Its slot only serves to find the stream.
     if (std::exchange(flow.awaits_retry, true)) return;
     queue.push(now + flow.label.retry_interval, EventKind::retry).slot = slot;
 }
@@ -58,8 +59,9 @@ void World::State::stall_write(std::uint32_t slot, DropCause why) {
 // all earlier writes have arrived. An early write waits, and is queued again when its turn comes.
 bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
     Flow& flow = *packets[slot].flow;
-    const std::uint64_t wanted = flow.label.incarnation;
-    const bool has_restarted = wanted != 0 && wanted != receiver.incarnation;
+    const std::uint64_t wanted_incarnation = flow.label.incarnation;  // 0: any
+    const bool has_restarted =
+        wanted_incarnation != 0 && wanted_incarnation != receiver.incarnation;
     if (has_restarted || flow.has_failed) {
         flow.is_reset = true;
         stall_write(slot, has_restarted ? DropCause::down : flow.loss);
@@ -77,6 +79,7 @@ bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
         next.stage = Packet::Stage::travels;
         queue_delivery(flow.packets.front(), now);
     }
+    // This comes last, because the packet may be the only remaining owner of `flow`.
     packets[slot].flow.reset();
     return true;
 }
@@ -84,17 +87,20 @@ bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
 // Sends a stream's lost writes again, as TCP would, or waits for the next retry while the link or
 // the receiver is down. After a reset or a timeout, it fails the stream, and tells the sender.
 void World::State::retry_writes(const Event& event) {
+    // Copy the pointer, because fail_stream() may release all other owners of the stream.
     const std::shared_ptr<Flow> flow = packets[event.slot].flow;
     const NodeId from = packets[event.slot].from, to = packets[event.slot].to;
     Host& sender = host(from);
     flow->awaits_retry = false;
+    // The process that wrote to the stream has ended, so there is nobody to tell.
     if (!sender.is_up || sender.incarnation != flow->key.incarnation) return fail_stream(*flow);
     if (flow->is_reset || now - flow->moved_at >= flow->label.timeout) {
         if (sender.holds_back()) return stall_write(event.slot, flow->loss);  // it can't hear yet
         fail_stream(*flow);
         cause = recorder.last();
         const InCall call(running, sender);
-        return sender.process->stream_failed(to, {flow->key.stream, !flow->is_reset});
+        return sender.process->stream_failed(
+            to, {.id = flow->key.stream, .has_timed_out = !flow->is_reset});
     }
     if (network.stops(from, to)) return stall_write(event.slot, DropCause::cut);
     if (const Host* const receiver = hosts[to.value].get(); receiver == nullptr || !receiver->is_up)

@@ -42,6 +42,7 @@ OwnDisk SimulatedMachine::own_disk() {
         const auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         constexpr unsigned shift_of_read_count = 16;  // see OwnDisk::errors
+        // If several faults wait for their n-th read, only the first one sets the count.
         if (fails != nullptr && fails->nth > 1 && (disk.errors & error) == 0)
             disk.errors |= static_cast<std::uint32_t>(fails->nth - 1) << shift_of_read_count;
         disk.errors |= error;
@@ -56,6 +57,7 @@ void World::State::change_file(Host& host, const FileChange& change) {
     const NodeId id = host.machine.id();
     const bool has_error = change.error != FileError::none;
     const std::string words = recorder.is_tracing() ? paths_of(change, files.files()) : "";
+    // A sync that fails still takes time, so end_file_sync() records its error.
     const Seq event =
         record({.kind = has_error && !change.is_sync() ? Kind::file_error : Kind::file_call,
                 .label = static_cast<std::uint8_t>(change.kind),
@@ -86,6 +88,7 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
     const Duration slower_by = slow_down_sync(host);
     const Time ends =
         now + uniform(key, settings.disk.sync_min, settings.disk.sync_max) + slower_by;
+    // The slow sync may outlast its fault. World::delays_end() tells when its effect is over.
     if (slower_by > Duration{}) delays_end = std::max(delays_end, ends);
     const std::uint32_t slot = syncs.take();
     syncs[slot] = {.ticket = change.ticket,
@@ -101,6 +104,8 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
 // Makes the changes that the sync covers durable, unless a fault lets it fail, and tells the
 // server.
 void World::State::end_file_sync(Host& host, const RunningSync& sync) {
+    // A sync without a ticket has nobody who waits for its result. It fails only if the adapter has
+    // already reported an error.
     const bool has_failed = sync.own.error != FileError::none ||
                             (sync.ticket != 0 && fail(host, DiskFails::Operation::sync));
     const FileSystemRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};

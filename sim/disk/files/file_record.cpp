@@ -36,14 +36,18 @@ void FileSystemRecord::limit_pending(Seq now) {
 void FileSystemRecord::add_name(Pending added) {
     using enum FileChange::Kind;
     FileChange& change = added.change;
+    // The durable tree gets the file at once, but without a name, so that its data can be saved
+    // first. A power loss removes the file if its name hasn't followed.
     if (change.kind == create || change.kind == create_folder) durable_.add(change);
     if (change.kind == rename) added.replaced = cached_.find(change.new_name);
     if (change.kind == unlink || change.kind == rename) {
         change.file = cached_.find(change.name);
+        // As in POSIX, a rename does nothing if both names mean the same file.
         if (change.file == added.replaced) return;
-        const bool stays = change.kind == rename && change.name.folder == change.new_name.folder;
+        const bool stays_in_folder =
+            change.kind == rename && change.name.folder == change.new_name.folder;
         added.depends_on_earlier_names =
-            cached_.find(change.file)->is_folder && (!stays || added.replaced != 0);
+            cached_.find(change.file)->is_folder && (!stays_in_folder || added.replaced != 0);
     }
     cached_.apply(change);
     journal_.push_back(std::move(added));
@@ -79,6 +83,7 @@ void FileSystemRecord::add_write(const FileChange& write, Seq event, Time now,
     for (std::uint64_t offset = write.offset; offset < end; ++changes_since_count_) {
         const std::uint64_t position = offset / FileTree::block_size;
         Page& page = inode.pages[position];
+        // A new write makes the block dirty again, so the next sync no longer skips it.
         page.has_failed = false;
         page.writes.push_back({event,
                                {.kind = write.kind, .file = write.file, .offset = offset},
@@ -102,6 +107,7 @@ Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
     if (file == nullptr) return 0;
     const bool is_full = sync.kind == FileChange::Kind::sync || file->is_folder;
     Seq last = 0;
+    // The smallest size to which a pending truncation has cut the file.
     std::uint64_t shortest = std::numeric_limits<std::uint64_t>::max();
     for (const Pending& pending : journal_) {
         if (pending.event > sync.begun) break;
@@ -116,6 +122,8 @@ Seq FileSystemRecord::journal_forced_by(const Sync& sync) const {
     const auto inode = inodes_.find(sync.file);
     if (inode == inodes_.end()) return last;
     if (is_full) last = std::max(last, std::min(inode->second.timestamp_event, sync.begun));
+    // A write beyond a pending truncation makes the file grow again. It needs the journal, although
+    // it looks like an overwrite of the durable file.
     for (const auto& [position, page] : inode->second.pages)
         for (const Pending& write : page.writes)
             if (write.event < sync.begun && (write.end > shortest || !is_overwrite(write)))

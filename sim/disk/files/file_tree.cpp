@@ -73,6 +73,7 @@ const char* FileTree::problem_with_name(const FileChange& change) const {
         return find(named)->names.empty() ? nullptr : "that folder isn't empty";
     }
     if (named != 0) return "that name exists";
+    // add() sets `next_number_` to one more than this number, which must not wrap around.
     if (change.file == std::numeric_limits<FileNumber>::max()) return "that number is too high";
     if (change.kind != link)
         return change.file < next_number_ ? "a new file needs a higher number" : nullptr;

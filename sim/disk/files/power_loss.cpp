@@ -67,6 +67,7 @@ class FileSystemRecord::PowerLoss {
     PowerLoss(FileSystemRecord& record, const CrashDraw& draw, std::uint64_t pending_count)
         : record_(record), draw_(draw) {
         const std::uint64_t prefix = uniform(draw.key.with("journal"), 0, pending_count);
+        // These cases are the rows of the table at the top of this file.
         if (draw.style == CrashStyle::losing) return;
         if (draw.style == CrashStyle::keeping || draw.style == CrashStyle::prefix) {
             journal_end_ = data_end_ = draw.style == CrashStyle::keeping ? pending_count : prefix;
@@ -74,7 +75,7 @@ class FileSystemRecord::PowerLoss {
             return;
         }
         data_end_ = pending_count;
-        if (draw.style != CrashStyle::any) {
+        if (draw.style != CrashStyle::any) {  // tearing or garbling
             journal_end_ = pending_count;
             written_back_share_ = Ratio::percent(std::array{0, 50}[pick(2)]);
             return;
@@ -131,6 +132,7 @@ class FileSystemRecord::PowerLoss {
         const FileNumber number = write.change.file;
         const std::uint64_t begin = write.position() * FileTree::block_size;
         const std::uint64_t end = begin + FileTree::block_size;
+        // A block with a sector that has missed an earlier write can't be written back whole.
         const bool is_stale = stale_sectors_.lower_bound({number, begin}) !=
                               stale_sectors_.lower_bound({number, end});
         if (!is_stale && is_written_back()) {
@@ -140,7 +142,10 @@ class FileSystemRecord::PowerLoss {
         const FileTree::File& file = *record_.durable_.find(number);
         const bool grows = write.end > file.size && pick(2) == 0;
         if (grows) record_.durable_.resize(number, write.end);
+        // If the durable file already has this block, some of its sectors may still change in
+        // place.
         const PowerLossEffect in_place = overwrite(write);
+        // The block has missed this write, so it must miss all later ones, too.
         if (!record_.is_overwrite(write))
             for (std::uint64_t sector_begin = begin; sector_begin < end;
                  sector_begin += draw_.sector_size)
@@ -163,13 +168,16 @@ class FileSystemRecord::PowerLoss {
         const FileTree::File& file = *record_.durable_.find(number);
         const std::uint64_t end = std::min(write.end, file.size);
         const auto old = file.blocks.find(write.position());
+        // The write is lost if it comes after the surviving prefix, lies beyond the durable size or
+        // in a hole, or went to another place on the disk.
         if (decided_ > data_end_ || write.change.offset >= end || old == file.blocks.end() ||
             has_moved(write))
             return PowerLossEffect::lost;
         const std::uint64_t sector_size = draw_.sector_size;
+        // Change a copy, because blocks are shared between trees and pending writes.
         auto mixed = std::make_shared<FileTree::BlockBytes>(*old->second);
         bool has_new = false;
-        bool has_old = end < write.end;
+        bool has_old = end < write.end;  // the part beyond the durable size is lost
         const std::uint64_t first_sector = write.change.offset / sector_size * sector_size;
         for (std::uint64_t offset = first_sector; offset < end; offset += sector_size) {
             if (stale_sectors_.contains({number, offset}) || !is_written_back()) {
@@ -225,6 +233,7 @@ std::vector<FileSystemRecord::Loss> FileSystemRecord::lose_power(const CrashDraw
         const bool has_part = fate == PowerLossEffect::kept || fate == PowerLossEffect::torn ||
                               combined == PowerLossEffect::kept ||
                               combined == PowerLossEffect::torn;
+        // If no block has survived, the later value of the enum gives the more specific reason.
         combined = has_part ? PowerLossEffect::torn : std::max(fate, combined);
     }
     std::erase_if(losses, [](const Loss& loss) { return loss.fate == PowerLossEffect::kept; });

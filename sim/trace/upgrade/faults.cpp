@@ -89,6 +89,8 @@ class FaultTextParser {
         else if (word.ends_with('%'))
             amount = ratio;
         if (set(amount, amount_in(word))) return true;
+        // In "crash n1 before sync", the word "before" or "after" changes the form to "crash at",
+        // and the next word names the action. Any other word of a crash is its style.
         if (form_ == "crash at") return set(moment_, position_in(actions, word));
         if (form_ != "crash") return word == "any" || set(messages, message_kind(word, schema_));
         if (word != "before" && word != "after") return set(style, position_in(styles, word));
@@ -131,6 +133,7 @@ std::optional<std::uint64_t> amount_in(std::string_view word) {
     if (is_negative || word.starts_with('+')) word.remove_prefix(1);
     const std::size_t unit_at = std::min(word.find_first_not_of("0123456789."), word.size());
     // The position of a unit is the power of ten that turns it into microseconds or into ppm.
+    // The empty strings only fill the gaps, so an amount without a unit is rejected below.
     const auto units = std::to_array<std::string_view>({"us", "", "", "ms", "%", "", "s"});
     const std::optional<std::uint64_t> zeros = position_in(units, word.substr(unit_at));
     if (unit_at == 0 || unit_at == word.size() || !zeros) return std::nullopt;

@@ -102,7 +102,7 @@ void locate_finding_at(const Record& event, TraceFinding& finding) {
 // Adds a finding for each `violation` event. The event before it is the one that broke the check.
 void read_violations(Trace& trace) {
     std::vector<std::uint64_t> counts(checks.size());
-    const Record* found_at = nullptr;
+    const Record* found_at = nullptr;  // the latest event that is no violation
     for (Record& event : trace.records) {
         if (event.kind != violation_kind) {
             found_at = &event;
@@ -111,6 +111,7 @@ void read_violations(Trace& trace) {
         TraceFinding finding = finding_in("safety", trace.text_of(event.seq));
         const std::optional<std::uint64_t> check = position_in(checks, finding.name);
         if (!check) continue;
+        // finding_at() looks a finding up by its check, and its number among those of that check.
         event.label = static_cast<std::uint8_t>(*check);
         event.a = ++counts[event.label];
         locate_finding_at(found_at == nullptr ? event : *found_at, finding);
@@ -165,6 +166,8 @@ void read_verdict(Trace& trace) {
         return;
     }
     if (finding.verdict == "not linearizable") find_wrong_answer(trace, finding);
+    // The text names no event, so use the one with which the run ended. A vacuous run has no event
+    // to blame.
     if (finding.event == 0 && finding.verdict != "vacuous" && !trace.records.empty())
         locate_finding_at(trace.records.back(), finding);
     finding.line = line_of(trace, finding);

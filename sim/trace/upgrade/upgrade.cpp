@@ -47,10 +47,11 @@ void upgrade(Trace& trace) {
     upgrade_script_schema(trace.schema);
     DetailList details;
     for (const Trace::TextOf& event_text : trace.texts) {
-        Record& event = trace.records[event_text.seq - 1];
+        Record& event = trace.records[event_text.seq - 1];  // events count from 1
         details.clear();
         if (event.kind == configured_kind || event.kind == members_kind)
             read_configuration(event_text.text, details);
+        // Both upgraders ignore the events that aren't theirs.
         upgrade_fault(event, event_text.text, trace.schema, details);
         upgrade_step_or_request(event, event_text.text, details);
         trace.add_details(event.seq, details.view());
