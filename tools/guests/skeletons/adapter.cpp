@@ -26,6 +26,8 @@ std::string encode(const Rpc& rpc) {
     return text.str();
 }
 
+// Reads what encode() wrote. Each entry has the form "TERM SIZE:DATA", and ignore() skips the
+// colon.
 Rpc decode(const std::string& data) {
     std::istringstream text(data);
     Rpc rpc;
@@ -146,6 +148,8 @@ class Adapter : public ww::Server {
         delay_election();
         if (rpc.prev_index > log_.size() || term_at(rpc.prev_index) != rpc.prev_term)
             return send(reply);
+        // Skip the entries that we already have, so that a late message never shortens the log.
+        // `rpc.index` is the index of the message's last entry.
         ww::Index match = rpc.prev_index;
         auto first_new = rpc.entries.begin();
         for (; match < std::min<ww::Index>(rpc.index, log_.size()); ++match, ++first_new)

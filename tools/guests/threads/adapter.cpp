@@ -10,6 +10,7 @@ using example::Number;
 // Tells Whitewater what the transport writes. The more a message says, the more checks apply.
 std::optional<ww::Message> decode(const ww::Connection& connection, std::string_view bytes) {
     using Kind = ww::MessageKind;
+    // These are in the order of example::Message::Kind.
     constexpr Kind kinds[] = {Kind::request_vote, Kind::request_vote_reply, Kind::append_entries,
                               Kind::append_entries_reply};
     const std::optional<example::Frame> frame = example::first_frame(bytes);
@@ -19,6 +20,7 @@ std::optional<ww::Message> decode(const ww::Connection& connection, std::string_
                      std::string(bytes.substr(0, frame->size)), message.term};
     if (sent.kind == Kind::request_vote_reply || sent.kind == Kind::append_entries_reply) {
         sent.answer = message.is_accepted ? ww::Answer::accepted : ww::Answer::rejected;
+        // A refusal's index only says where to retry, so it acknowledges nothing.
         sent.index = message.is_accepted ? message.index : 0;
     } else {
         sent.index = message.index + message.entries.size();

@@ -50,9 +50,10 @@ bool Raft::propose(const std::string& command) {
 void Raft::receive(Number from, const Message& message) {
     Lock lock(mutex_);
     if (message.term > state_.term) {
+        // A leader's deadline is that of its next heartbeat, which is too soon for an election.
         if (state_.role == Role::leader) delay_election();
         state_ = {message.term, 0, Role::follower, state_.commit_index};
-        environment_.save(state_.term, 0, 0, {});
+        environment_.save(state_.term, 0, 0, {});  // no vote, and no change of the log
     }
     switch (message.kind) {
         case Message::vote:
@@ -163,6 +164,7 @@ void Raft::on_append(Number from, const Message& request, Lock& lock) {
     reply.is_accepted =
         request.index <= log_.size() && term_at(request.index) == request.index_term;
     if (reply.is_accepted) {
+        // Skip the entries that we already have, so that a late message never shortens the log.
         Number match = request.index;
         auto first_new = request.entries.begin();
         for (; first_new != request.entries.end() && match < log_.size(); ++first_new, ++match)
@@ -174,6 +176,7 @@ void Raft::on_append(Number from, const Message& request, Lock& lock) {
             environment_.save(state_.term, state_.vote, match + 1, added);
         }
         reply.index = request.index + request.entries.size();
+        // Entries after `reply.index` may differ from the leader's, so they can't be committed yet.
         commit(std::min(request.commit_index, reply.index));
     }
     delay_election();

@@ -40,6 +40,7 @@ std::optional<Frame> first_frame(std::string_view bytes) {
         message.commit_index >> message.is_accepted;
     message.kind = static_cast<Message::Kind>(kind);
     std::streamsize size = 0;
+    // Each entry has the form "TERM SIZE:COMMAND", and ignore() skips the colon.
     for (Entry entry; (text >> entry.term >> size).ignore(); message.entries.push_back(entry)) {
         entry.command.resize(static_cast<std::size_t>(size));
         text.read(entry.command.data(), size);
@@ -106,6 +107,7 @@ class Transport::Sockets {
     // a handler that blocks doesn't stop the reading.
     void read(const std::shared_ptr<Connection>& link) {
         constexpr std::size_t room = 16'384;
+        // The buffer may hold the beginning of a frame, so read into the space after it.
         const std::size_t kept = link->bytes.size();
         link->bytes.resize(kept + room);
         const auto on_read = [this, link, kept](std::error_code error, std::size_t count) {

@@ -51,6 +51,8 @@ ww_bytes ask_for_state(ww_harness* /*self*/, std::uint64_t index) {
 // Returns a harness that passes the server's actions to Whitewater, which is another process. Each
 // function writes one frame to the pipe, whose letter names the action.
 ww_harness harness_for(const ww_start& start) {
+    // scenarios/programs/pipe_server.cpp reads these frames. A FrameWriter ends its frame when it
+    // is destroyed.
     using Self = ww_harness*;
     using Number = std::uint64_t;
     is_recorded = start.is_recorded != 0;
@@ -105,6 +107,7 @@ void write_status(char letter, const ww_status& status) {
     FrameWriter frame(letter);
     frame << status.role << status.leader << status.term << status.commit_index
           << status.applied_index << status.next_tick_us;
+    // A status that names no members has lists for the members with which the server started.
     const std::uint32_t told_members = status.members == nullptr ? 0 : status.member_count;
     const auto write_list = [&](const auto* values) {
         const std::uint32_t members = told_members == 0 ? initial_member_count : told_members;

@@ -109,6 +109,8 @@ class Timer final : public Counter {
     // Answers timerfd_settime(): arms the timer in simulated time, or disarms it for the value 0.
     long set(const SystemCall& call) {
         constexpr int known_flags = TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET;
+        // The arguments are (fd, flags, new_value, old_value). Copy the new value, because the last
+        // two may point to the same memory.
         const itimerspec wanted = *call.pointer<const itimerspec>(2);
         if ((call.integer(1) & ~known_flags) != 0) return -EINVAL;
         if (!is_valid(&wanted.it_value) || !is_valid(&wanted.it_interval)) return -EINVAL;

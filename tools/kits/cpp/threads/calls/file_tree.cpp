@@ -60,6 +60,7 @@ long check_parent(const std::string& path) {
 std::map<std::string, unsigned char> real_names_in(const std::string& folder) {
     const KernelDescriptor opened(call_kernel({SYS_open, {as_argument(folder.c_str()), O_RDONLY}}));
     std::map<std::string, unsigned char> names;
+    // The element type only aligns the buffer. The kernel packs records of varying length into it.
     std::vector<dirent64> room(16);
     const long address = as_argument(room.data());
     const auto capacity = static_cast<long>(room.size() * sizeof(dirent64));
@@ -234,14 +235,17 @@ long rename_entry(const std::string& from, const std::string& to) {
     if (const long error = look_up(from).error) return error;
     if (const long error = check_parent(to)) return error;
     if (from == to) return 0;
-    if (to.rfind(prefix_below(from), 0) == 0) return -EINVAL;
+    const bool moves_into_itself = to.rfind(prefix_below(from), 0) == 0;
+    if (moves_into_itself) return -EINVAL;
     const PathEntry moved = make_writable(from);
     if (moved.error != 0) return moved.error;
+    // Replacing the target has the errors of removing it, such as a folder that isn't empty.
     const long removal = remove_entry(to, moved.status.st_mode & S_IFMT);
     if (removal != 0 && removal != -ENOENT) return removal;
     for (const auto& [rest, entry] : changes_below(from)) {
         const std::string path = prefix_below(to) + rest;
         changed_paths()[path] = entry;
+        // A null entry marks a removed path, which must stay removed below the new name.
         if (entry) entry->path = path;
     }
     hide(from);

@@ -91,6 +91,7 @@ extern "C" {
     const std::optional<in_port_t> port = port_for(service);
     if (!host || (!port && (wanted.ai_flags & AI_NUMERICSERV) != 0)) return EAI_NONAME;
     if (!port) refuse_function(__func__, "with the name of a service");
+    // One allocation holds the result and all that it points to. freeaddrinfo() deletes it.
     auto* const found =
         new FoundAddress{{}, {AF_INET, *port, *host, {}}, name == nullptr ? "" : name};
     const bool is_for_datagrams = wanted.ai_socktype == SOCK_DGRAM;

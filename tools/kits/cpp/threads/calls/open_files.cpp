@@ -88,6 +88,7 @@ long OpenEntry::lock(int operation) {
     std::vector<const OpenEntry*>& holders = lock_holders();
     holders.erase(std::remove(holders.begin(), holders.end(), this), holders.end());
     lock_mode_ = LOCK_UN;
+    // Wake the threads that wait for the lock which this descriptor has just given up.
     note_change();
     if (mode == LOCK_UN) return 0;
     while (is_locked_against(mode)) {
@@ -136,9 +137,10 @@ class OpenFile final : public OpenEntry {
             case SYS_lseek:
                 return pass_on(call, 0);
             case SYS_mmap:
-                return pass_on(call, 4);
+                return pass_on(call, 4);  // mmap() has the descriptor as its fifth argument
             case SYS_fcntl:
                 if (call.integer(1) != F_SETFL) return std::nullopt;
+                // Only O_APPEND is passed on, because it decides where the kernel puts a write.
                 return pass_on({SYS_fcntl, {0, F_SETFL, call.integer(2) & O_APPEND}}, 0);
             case SYS_ioctl:
                 if (call.integer(1) != FIONREAD) return std::nullopt;
@@ -199,6 +201,7 @@ class OpenFolder final : public OpenEntry {
             const std::map<std::string, unsigned char> names = names_in(path());
             names_.assign(names.begin(), names.end());
         }
+        // The arguments are (fd, buffer, size of the buffer).
         std::size_t filled = 0;
         for (; position_ < static_cast<long>(names_.size()); ++position_) {
             const auto& [name, kind] = names_[static_cast<std::size_t>(position_)];
@@ -206,6 +209,8 @@ class OpenFolder final : public OpenEntry {
             constexpr std::size_t alignment = 8;
             const std::size_t size = (used + alignment - 1) / alignment * alignment;
             const bool fits = filled + size <= static_cast<unsigned>(call.integer(2));
+            // Returning 0 would mean the end of the folder, so Linux fails if not even one name
+            // fits.
             if (!fits && filled == 0) return -EINVAL;
             if (!fits) break;
             dirent64 record{};
@@ -215,6 +220,7 @@ class OpenFolder final : public OpenEntry {
             record.d_reclen = static_cast<unsigned short>(size);
             record.d_type = kind;
             name.copy(record.d_name, sizeof record.d_name - 1);
+            // A record ends after its name, so the whole struct might not fit into the buffer.
             std::memcpy(call.pointer<char>(1) + filled, &record, std::min(size, sizeof record));
             filled += size;
         }

@@ -99,6 +99,7 @@ long check_open(const PathEntry& entry, int flags) {
 // Answers openat(). Opening a file for writing causes a warning, because no simulated crash would
 // lose what the server writes there.
 long open_path(const SystemCall& call) {
+    // The arguments are (folder, path, flags, mode).
     const auto [error, path] = path_in(call);
     if (error != 0) return error;
     const int flags = call.integer(2);
