@@ -7,8 +7,8 @@
 
 namespace whitewater::scenarios {
 
-// Returns the text on one line, such that Markdown finds no markup in it, and GitHub no mention.
-// Cuts it after 1,200 bytes.
+// Returns the text on one line, such that Markdown finds no markup within it, and GitHub no
+// mention. At the start of a line, "- " or "1. " still begins a list. Cuts it after 1,200 bytes.
 std::string markdown_escaped(std::string_view text);
 
 // Returns the text as a fenced code block, truncated after `most_bytes`.

@@ -116,6 +116,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         if (!form) return form.errors();
         // A retry wants the run's own findings, and not whether a `must` was met.
         form.value().setup.must.reset();
+        // A fault that this Raft can't meet may then do nothing, instead of preventing the run.
         form.value().source.is_of_failure = true;
         example.forms.push_back(std::move(form.value()));
     }

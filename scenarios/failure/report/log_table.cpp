@@ -31,7 +31,8 @@ class LogTable {
     LogTable(const sim::Trace& trace, sim::Seq last) : trace_(trace) {
         kv::ObservationDecoder decoder(trace);
         // A restarting server reports each recovered entry as an event. If `last` falls among
-        // those, read on to their end, or the table would show only a part of its log.
+        // those, read on to their end, or the table would show only a part of its log. The
+        // checks may put a violation between two of those events, which doesn't end the start.
         const sim::Record* start = nullptr;
         for (const sim::Record& event : trace.records) {
             const bool is_starting =

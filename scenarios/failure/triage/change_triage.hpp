@@ -44,8 +44,9 @@
 // twice, and never in the base. Its score ends at 2, so it is unattributed.
 //
 // A new bug may begin like an old one, and then do more harm. So if a finding has followed three or
-// more failures that aren't new, it becomes a suspect, too. If it proves new, so is the failure in
-// which it was compared, unless a new failure already has that finding.
+// more failures that aren't new, it becomes a suspect, too, in each of the three shortest of those
+// runs. Where it proves new, the failure that it followed becomes new. But that failure keeps its
+// verdict if any failure that steps 2 to 5 have made new already has that finding.
 //
 // The caller takes these steps:
 //

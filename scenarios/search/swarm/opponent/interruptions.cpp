@@ -108,7 +108,7 @@ void interrupt_transfer(Script& script) {
 }
 
 // Adds steps that leave a follower behind, compact the leader's log, and interrupt the snapshot
-// that the follower then needs. If the snapshot has several chunks, the follower also restarts
+// that the follower then needs. If the setup asks for small chunks, the follower also restarts
 // between them, and must resume or start over.
 void interrupt_snapshot(Script& script) {
     const Draws draws = script.draw();
@@ -122,6 +122,7 @@ void interrupt_snapshot(Script& script) {
     const bool has_chunks = raft.chunk < RaftSettings().chunk;
     for (std::uint64_t i = 0; has_chunks && i < raft.keep && i < 10; ++i)
         script.write(leader, Script::Answer::awaited);
+    // This adds no step. It updates the script's guess of which servers have the writes.
     script.position.replicate(script.reached());
     script.add("snapshot {}", name_of(leader));
     if (draws["late"].one_in(3))
@@ -157,6 +158,7 @@ void interrupt_candidate(Script& script) {
         script.add("disk {} slow by {}", name, to_text(script.timeout() * 10));
     script.write(leader, Script::Answer::awaited);
     script.position.replicate(script.servers() - NodeSet::of(candidate));
+    // Cut off the leader, unless it is the candidate itself, for lack of a follower that votes.
     script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
     campaign();
     script.add("hold request_vote_reply from {} to {}", names_of(script.servers()), name);

@@ -32,6 +32,7 @@ class ShortGame {
         script_.wait(script_.trip() / 2);
         script_.add("hold any {}", to_leader(others_));
         script_.wait(script_.round());
+        // In one run of four, no reply confirms the first read before the leader is deposed.
         if (!draws_["unconfirmed"].one_in(4))
             script_.add("release append_entries_reply {}", to_leader(prompt));
         script_.wait(script_.trip());
@@ -43,7 +44,8 @@ class ShortGame {
         for (const char* kind : {"append_entries", "request_vote"})
             script_.add("drop {} {}", kind, to_leader(others_));
         script_.add("cut {} -> {}", name_of(leader_), names_of(others_));
-        // This ends the partition. `heal` would free all held messages at once.
+        // A partition replaces the one before it, so this brief one ends that. `heal` would free
+        // all held messages at once.
         script_.add("partition {} | rest for 1us\nwait 2us", names_of(others_));
         for (const NodeSet senders : {prompt, others_}) {
             script_.add("release any {}", to_leader(senders));

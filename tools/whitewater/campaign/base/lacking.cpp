@@ -38,8 +38,7 @@ void drop_unknown_options(const GuestRaft& raft, Scenario& scenario) {
     });
 }
 
-// Changes the scenario so that this Raft can run it. Learners and spares that the Raft can't have
-// become voters, because steps may name them. Each step that it can't take becomes an empty wait.
+// A wait takes the place of a step, so that no `repeat` block becomes empty.
 void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
     scenarios::Setup& setup = scenario.setup;
     const std::set<scenarios::Feature> lacking = raft.unsupported_features(setup);

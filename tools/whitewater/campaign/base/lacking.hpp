@@ -16,8 +16,9 @@ std::string why_cannot_run(const scenarios::GuestRaft& raft, const scenarios::Sc
 
 void drop_unknown_options(const scenarios::GuestRaft& raft, scenarios::Scenario& scenario);
 
-// Leaves out the steps that the Raft can't take. Servers that it can't have as learners or spares
-// become voters, because other steps may name them. Any other obstacle in the setup stays.
+// Turns each step that the Raft can't take into an empty wait. Servers that it can't have as
+// learners or spares become voters, because other steps may name them. Any other obstacle in the
+// setup stays, so the scenario then still can't run.
 void drop_lacking_features(const scenarios::GuestRaft& raft, scenarios::Scenario& scenario);
 
 }  // namespace whitewater::tools

@@ -79,7 +79,8 @@ bool agrees_with_needs(const scenarios::Ingredients& run, const std::string& nee
         if (std::none_of(alternatives.begin(), alternatives.end(), is_in_run)) return false;
         named.insert(alternatives.begin(), alternatives.end());
     }
-    // Each of these needs a change of members, and a snapshot may be sent once it exists.
+    // A run may reach each of these by a change of members, and a snapshot may be sent once it
+    // exists.
     for (const char* configuration : {"joint", "learner", "one_voter"})
         if (named.contains(configuration)) named.insert("members");
     if (named.contains("snapshot")) named.insert("sent_snapshot");

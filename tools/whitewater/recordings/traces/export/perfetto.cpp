@@ -42,7 +42,7 @@ class PerfettoStates {
         if (record.kind == Kind::sync_begun) begin(syncs_, sync, record, "sync " + label);
         if (record.kind == Kind::sync_done) end(syncs_.extract(sync), now, "durable");
         if (record.kind == Kind::sync_failed) end(syncs_.extract(sync), now, "failed");
-        // A sync by a file call has no ticket. Its end names the call as its cause instead.
+        // The events of a sync by a file call have no ticket. Its end names the call as its cause.
         if (record.kind == Kind::file_call && kv::is_file_sync(record))
             begin(syncs_, {record.node, record.label, record.seq}, record,
                   fmt::format("sync {}", text));
