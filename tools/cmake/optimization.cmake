@@ -6,9 +6,12 @@
 
 # Each event passes through these groups, and each operation of a history.
 set(whitewater_hot_groups sim sim_trace raft raft_checks kv kv_replica kv_linearizability)
+# These run once for a command, a seed, or a failure. Together they take a few percent of a search.
+set(whitewater_cold_groups kv_explanation
+  scenarios_search_shrink scenarios_search_swarm scenarios_testing tools_commands)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
-# a quarter faster. Their time goes into allocations and into calls of the hot groups anyway.
+# a fifth faster, and adds about 7% to their instructions. A search spends little time in them.
 set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-thread-jumps
   -fno-tree-loop-optimize -fno-ivopts -fno-ipa-modref -fno-lifetime-dse)
 set(whitewater_light_inlining -fno-inline-functions-called-once
@@ -31,6 +34,9 @@ function(whitewater_optimization_of group options)
     # These passes gain nothing here, or only make the code smaller.
     set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2
       -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf)
+  elseif(group IN_LIST whitewater_cold_groups)
+    set(chosen -Og)  # it compiles faster than -O1, and even than -O0
+    set(for_gcc -fno-lifetime-dse)
   elseif(group STREQUAL scenarios_runner)
     set(chosen -O1)
     # Its loop asks many short questions for each event, so it needs more inlining.
@@ -59,8 +65,9 @@ function(whitewater_link_fastest_first program)
     list(APPEND objects $<TARGET_OBJECTS:whitewater_${layer}>)
   endforeach()
   list(JOIN whitewater_hot_groups "|" hot)
+  list(JOIN whitewater_cold_groups "|" cold)
   set(replaced "raft|kv_replica")  # a program may have their copies with planted bugs
-  set(objects "$<FILTER:${objects},EXCLUDE,[.](${replaced})[.]cxx>")
+  set(objects "$<FILTER:${objects},EXCLUDE,[.](${replaced}|${cold})[.]cxx>")
   target_link_libraries(${program} PRIVATE
     "$<FILTER:${objects},INCLUDE,[.](${hot})[.]cxx>"
     "$<FILTER:${objects},EXCLUDE,[.](${hot})[.]cxx>")

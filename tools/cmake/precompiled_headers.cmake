@@ -1,5 +1,4 @@
-# Parses common headers once for several units of our release build, which saves a tenth of its
-# time.
+# Parses common headers once for several units of our release build.
 #
 # GCC stores its options in a precompiled header, and doesn't check them all when it loads one. So
 # only a unit with exactly the same optimization (optimization.cmake) may use such a header.
@@ -46,5 +45,4 @@ whitewater_precompile(whitewater_simulation_headers LIKE sim
 whitewater_precompile(whitewater_runner_headers LIKE tools
   HEADERS ${standard_headers} <chrono> <filesystem> <sstream> <fmt/ranges.h> <nlohmann/json.hpp>
     <kv/explanation/explanation.hpp> <scenarios/runner/report.hpp> <scenarios/runner/run.hpp>
-  TARGETS whitewater_shrink whitewater_budgets whitewater_failure whitewater_programs
-    whitewater_testing whitewater_tools)
+  TARGETS whitewater_budgets whitewater_failure whitewater_programs whitewater_tools)
