@@ -2,6 +2,7 @@
 #include "scenarios/language/hints/respellings.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "scenarios/language/hints/phrase.hpp"
@@ -43,8 +44,21 @@ std::vector<std::string> address_forms(const std::string& word) {
     return {};
 }
 
-// Rewrites "500", "0.3", "5sec", "10-50ms", and "10..50ms". REQUIRES: `word` starts with a digit.
+// Returns the length of a duration with two units, such as "1m30s", or nullopt for any other word.
+std::optional<Duration> sum_of_two_durations(std::string_view word) {
+    const std::size_t first_unit = word.find_first_not_of("0123456789");
+    const std::size_t second_number = word.find_first_of("0123456789", first_unit);
+    if (second_number == std::string_view::npos) return std::nullopt;
+    const std::optional<Duration> first = read_duration(word.substr(0, second_number)).value;
+    const std::optional<Duration> second = read_duration(word.substr(second_number)).value;
+    if (!first || !second) return std::nullopt;
+    return *first + *second;
+}
+
+// Rewrites "500", "0.3", "5sec", "1m30s", "10-50ms", and "10..50ms".
+// REQUIRES: `word` starts with a digit.
 std::vector<std::string> quantity_forms(std::string word) {
+    if (const auto sum = sum_of_two_durations(word)) return {to_text(*sum)};
     constexpr std::uint64_t least_milliseconds = 50;  // a smaller number probably means seconds
     if (const auto count = read_count(word).value)
         return {word + (*count < least_milliseconds ? "s" : "ms"), word + "%", "n" + word};

@@ -36,6 +36,7 @@ constexpr Idiom step_idiom_table[] = {
     {"A times out", "campaign A"},
     {"leader A", "elect A"},
     {"elect any,new? leader?", "await leader"},
+    {"transfer,transfer-leader,transfer-leadership leadership? A B", "transfer leadership to B"},
     {"transfer,transfer-leader,transfer-leadership leader,leadership? to,->? A X",
      "transfer leadership to A X"},
     {"transfer,transfer-leader,transfer-leadership leadership? from? A to,-> B X",
@@ -47,6 +48,7 @@ constexpr Idiom step_idiom_table[] = {
     {"members =,to A X", "members A X"},
     {"join,add-voter,add-node,add-server,add-member X", "add X"},
     {"leave,decommission,remove-node,remove-server,remove-member X", "remove X"},
+    {"add N node,nodes,server,servers X", "add N of spares X\nspares N"},
     {"add learner,non-voter A X", "add A as learner X"},
     {"add A as? learner,non-voter X", "add A as learner X"},
     {"add-learner,learner,demote A X", "add A as learner X"},
@@ -59,6 +61,7 @@ constexpr Idiom step_idiom_table[] = {
     {"members A -> ok X", "members A\nawait members = A X"},
     {"compact log? of,on? A", "snapshot A"},
     {"take snapshot of,on? A", "snapshot A"},
+    {"snapshot every N entries?", "# Then delete this line.\nraft snapshot-every N"},
     // Clients
     {"put,write,set,propose X", "c1 put X"},
     {"get,read X", "c1 get X"},
@@ -105,6 +108,9 @@ constexpr Idiom step_idiom_table[] = {
     {"X N millisecond,milliseconds,millis Y", "X N ms Y"},
     {"X N minute,minutes,mins Y", "X N min Y"},
     {"X N hour,hours Y", "X N h Y"},
+    {"K N follower,followers X", "K N of followers X"},  // a count, and not the server nN
+    {"K N node,nodes,server,servers X", "K N of all X"},
+    {"K every,each node,server X", "K all X"},
     {"X node,nodes,server,servers,member,voter,link A Y", "X A Y"},
     {"X all nodes,servers Y", "X all Y"},
     {"X A and B Y", "X A B Y"},
