@@ -56,7 +56,7 @@ async function pageText() {
         const moment = momentAt(run, state.time);
         logs.show(moment, options);
         steps.show({ ...state, moment });
-        transport.show({ ...state, bar, theme: light, at: state.time, words: 'the moment' });
+        transport.show({ ...state, bar, theme: light, position: state.time, words: 'the moment' });
       };
       Object.assign(window, { bar, run, logs, steps, transport, state, show });
     }
