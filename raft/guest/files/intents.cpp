@@ -42,7 +42,7 @@ void OwnStore::intend(const ww_save& change) {
     const auto record_intent = [this, intent] {
         intent->number = memory_.promises.intend(intent->change.save);
     };
-    // A save that changes no entries reaches the checkers only when settle() confirms it.
+    // If a save changes no entries, it reaches the checkers only when settle() confirms it.
     if (change.first_index == 0) return defer(SavingStage::other, {}, record_intent);
 
     last_log_save_id_ = change.id;
@@ -108,8 +108,7 @@ void OwnStore::settle(std::uint64_t id, const char* error) {
         }
         context().note(fmt::format("its store fails: {}", error));
         const auto note = [this, intent] { memory_.promises.give_up(intent->number); };
-        // Only a save that changes entries becomes `last_log_save_id_`, and each such save has
-        // `undo`.
+        // A save becomes `last_log_save_id_` only if it changes entries, and then it has `undo`.
         return id == last_log_save_id_ ? promise(intent->undo->save, note)
                                        : defer(SavingStage::other, {}, note);
     }

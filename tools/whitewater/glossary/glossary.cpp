@@ -117,7 +117,7 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
 }
 
 // Returns an entry for each ID of a finding. The IDs come from three places: the checks of Raft,
-// the table in ids.md, and the budgets.
+// the table in page_of_ids(), and the budgets.
 Glossary entries_of_findings() {
     Glossary entries;
     for (const auto& [id, text] : raft::described_ids())
@@ -172,9 +172,9 @@ void add_common_name_entries(Glossary& entries) {
     }
 }
 
-// Adds the verdicts and the exemptions of ids.md. A verdict gets two entries, so that users can
-// look up its exit code or its name. `cells` follows the header of each table, and always has as
-// many items.
+// Adds the verdicts and the exemptions of page_of_ids(). A verdict gets two entries, so that users
+// can look up its exit code or its name. `cells` follows the header of each table, and always has
+// as many items.
 void add_verdicts_and_exemptions(Glossary& entries) {
     for (const auto& [codes, cells] : table_in(page_of_ids(), "|Code|Verdict|Meaning|")) {
         const std::string remedy = what_to_do(codes.at(0));

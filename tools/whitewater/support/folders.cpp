@@ -124,6 +124,7 @@ Result<std::vector<std::string>> files_in_folder(const std::string& folder) {
                                entry);
     }
     std::vector<std::string> sorted;
+    sorted.reserve(files.size());
     for (const auto& [key, path] : files) sorted.push_back(path);
     return sorted;
 }
