@@ -52,11 +52,31 @@ std::string problem_with_options(const ww_raft& raft) {
                 return fmt::format("the option '{}' has the value '{}' twice", name, value);
         }
     }
-    if (raft.files_option == nullptr) return {};
-    if ((raft.supports & WW_SUPPORTS_FILES) == 0)
-        return "ww_raft.files_option needs WW_SUPPORTS_FILES";
-    if (!names.contains(raft.files_option))
-        return fmt::format("ww_raft.files_option is '{}', which is no option", raft.files_option);
+    const std::pair<const char*, const char*> switches[] = {
+        {"files_option", raft.files_option},
+        {"rot_option", raft.rot_option},
+        {"save_errors_option", raft.save_errors_option}};
+    for (const auto& [field, option] : switches)
+        if (option != nullptr && !names.contains(option))
+            return fmt::format("ww_raft.{} is '{}', which is no option", field, option);
+    return {};
+}
+
+bool has_checked_files(const ww_raft& raft) {
+    return !words_in(raft.checked_log).empty() || !words_in(raft.checked_meta).empty() ||
+           !words_in(raft.checked_snapshot).empty();
+}
+
+std::string problem_with_storage(const ww_raft& raft) {
+    const auto has = [&](std::uint64_t flag) { return (raft.supports & flag) != 0; };
+    if (raft.save_errors_option != nullptr && !has(WW_SUPPORTS_SAVE_ERRORS))
+        return "ww_raft.save_errors_option needs WW_SUPPORTS_SAVE_ERRORS";
+    if (raft.rot_option != nullptr && !has_checked_files(raft))
+        return "ww_raft.rot_option needs checked_log, checked_meta, or checked_snapshot";
+    if (has(WW_SUPPORTS_FILES)) return {};
+    if (raft.files_option != nullptr) return "ww_raft.files_option needs WW_SUPPORTS_FILES";
+    if (has(WW_SUPPORTS_FILE_FAULTS)) return "WW_SUPPORTS_FILE_FAULTS needs WW_SUPPORTS_FILES";
+    if (has_checked_files(raft)) return "the checked files of ww_raft need WW_SUPPORTS_FILES";
     return {};
 }
 
@@ -159,8 +179,8 @@ std::string Adapter::problem_with(const ww_raft* given) {
     if (given->start == nullptr || given->step == nullptr || given->status == nullptr ||
         given->crash == nullptr)
         return "ww_raft needs the functions start, step, status, and crash";
-    for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_options,
-                             problem_with_own_state})
+    for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_storage,
+                             problem_with_options, problem_with_own_state})
         if (std::string problem = check(complete(*given)); !problem.empty()) return problem;
     return {};
 }
@@ -173,13 +193,28 @@ std::vector<std::string> Adapter::operations() const {
     return words_in(raft_.operations);
 }
 
-bool Adapter::has_files(const std::vector<std::string>& values) const {
-    if (!supports(WW_SUPPORTS_FILES)) return false;
-    if (raft_.files_option == nullptr) return true;
+// Returns true if the option has another value than its default. An adapter that names no option
+// for a feature always has that feature.
+bool Adapter::is_switched_on(const char* option, const std::vector<std::string>& values) const {
+    if (option == nullptr) return true;
     const std::vector<Option> all = options();
     for (std::size_t i = 0; i < values.size(); ++i)
-        if (all[i].name == raft_.files_option) return values[i] != all[i].values.front();
+        if (all[i].name == option) return values[i] != all[i].values.front();
     return false;
+}
+
+bool Adapter::has_files(const std::vector<std::string>& values) const {
+    return supports(WW_SUPPORTS_FILES) && is_switched_on(raft_.files_option, values);
+}
+
+bool Adapter::detects_rot(const std::vector<std::string>& values) const {
+    return has_files(values) && has_checked_files(raft_) &&
+           is_switched_on(raft_.rot_option, values);
+}
+
+bool Adapter::gets_save_errors(const std::vector<std::string>& values) const {
+    return supports(WW_SUPPORTS_SAVE_ERRORS) && !has_files(values) &&
+           is_switched_on(raft_.save_errors_option, values);
 }
 
 void* Adapter::start(ww_harness& harness, const ww_start& from) const {

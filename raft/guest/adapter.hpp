@@ -57,6 +57,9 @@ class Adapter {
     std::vector<std::string> operations() const;
     // Returns true if its servers keep their own files, given the value of each option, or none.
     bool has_files(const std::vector<std::string>& values) const;
+    // These return true if its checked files can rot, and if it wants WW_SAVE_FAILED.
+    bool detects_rot(const std::vector<std::string>& values) const;
+    bool gets_save_errors(const std::vector<std::string>& values) const;
     Traits traits() const {
         return {.resumes_term = supports(WW_RESUMES_TERM),
                 .has_paired_terms = supports(WW_PAIRED_TERMS),
@@ -77,6 +80,8 @@ class Adapter {
     std::optional<ww_entry> first_entry(const std::vector<ww_member>& members);
 
   private:
+    bool is_switched_on(const char* option, const std::vector<std::string>& values) const;
+
     ww_raft raft_;
     std::vector<ww_member> members_;  // those of first_entry_
     ww_entry first_entry_{};

@@ -50,6 +50,14 @@ void write_as_pairs(FrameWriter& out, const ww_bytes& data) {
     write_pairs(out, static_cast<const Pair*>(data.data), count);
 }
 
+void write_file_faults(FrameWriter& out, std::span<const ww_file_fault> faults) {
+    out.number(faults.size());
+    for (const ww_file_fault& fault : faults) {
+        out.text(fault.pattern);
+        out.number(fault.faults);
+    }
+}
+
 // The order is that of the frame `B` in formats.md.
 void write_start(FrameWriter& out, const ww_start& from) {
     out.numbers({from.id, from.incarnation, from.seed, from.now_us});
@@ -81,6 +89,7 @@ void write_start(FrameWriter& out, const ww_start& from) {
         out.text(file.path);
     }
     out.numbers({from.next_file, from.disk_faults, from.snapshot_every});
+    write_file_faults(out, {from.file_faults, from.file_fault_count});
 }
 
 // The bytes stay valid until the next call.
@@ -129,9 +138,12 @@ void step(void* to, const ww_event* event) {
     const auto asks_for = [&server](std::uint64_t features) {
         return (server.program->described().raft().supports & features) != 0;
     };
-    if (asks_for(WW_SUPPORTS_LATE_APPLYING | WW_SUPPORTS_FILES | WW_OWN_STATE))
-        out.number(event->apply_delay_us);
-    if (asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE)) out.number(event->disk_faults);
+    const bool gets_disk_faults =
+        asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE | WW_SUPPORTS_SAVE_ERRORS);
+    if (gets_disk_faults || asks_for(WW_SUPPORTS_LATE_APPLYING)) out.number(event->apply_delay_us);
+    if (gets_disk_faults) out.number(event->disk_faults);
+    if (asks_for(WW_SUPPORTS_FILE_FAULTS))
+        write_file_faults(out, {event->file_faults, event->file_fault_count});
     out.end();
     execute_answer(*server.program, server);
 }

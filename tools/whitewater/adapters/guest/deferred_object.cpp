@@ -24,14 +24,22 @@ namespace whitewater::tools {
 
 namespace {
 
-static_assert(sizeof(ww_raft) - offsetof(ww_raft, min_heartbeats_per_election) <= sizeof(void*),
+static_assert(sizeof(ww_raft) - offsetof(ww_raft, save_errors_option) <= sizeof(void*),
               "if the new field of ww_raft points to data, copy that in this file");
 
 enum class LoadOutcome : std::uint8_t { crashed, refused, described };
 
 // Returns the address of each pointer to a text, except those that are null.
 std::vector<const char**> text_fields_of(ww_raft& raft, std::vector<ww_option>& options) {
-    std::vector fields{&raft.name, &raft.version, &raft.files_option, &raft.operations};
+    std::vector fields{&raft.name,
+                       &raft.version,
+                       &raft.files_option,
+                       &raft.operations,
+                       &raft.checked_log,
+                       &raft.checked_meta,
+                       &raft.checked_snapshot,
+                       &raft.rot_option,
+                       &raft.save_errors_option};
     for (ww_option& option : options) fields.insert(fields.end(), {&option.name, &option.values});
     std::erase_if(fields, [](const char** field) { return *field == nullptr; });
     return fields;
