@@ -160,6 +160,9 @@ func serve[S anyServer](adapter Adapter, start func(*Node) S) {
 	log.SetOutput(currentLog{})
 	go watchForEndlessLoops(&current)
 	adapter.Supports |= ww.SupportsThreads
+	if adapter.Supports&ww.SupportsFiles != 0 {
+		adapter.Supports |= ww.SupportsFileFaults
+	}
 	ww.Serve(adapter.Raft, func(harness *ww.Harness, from *ww.Start) ww.Server {
 		code := &alone
 		if from.Folder != "" {

@@ -47,11 +47,13 @@ func (n *Node) explainEndlessLoop() {
 }
 
 // haltIfDiskHasFailed turns a panic or an exit into a Halt of this server if its disk has returned
-// an error, because a library may give up on purpose then. A runtime error, such as a nil pointer
-// in the code that handles the error, remains a crash.
+// an error or is damaged, because a library may give up on purpose then.
+//
+// A runtime error remains a crash. If n2 reads a length of 2^30 from a damaged record and slices
+// beyond its buffer, it has trusted that length, and a smaller one would have given it wrong data.
 func (n *Node) haltIfDiskHasFailed(panicked any) {
 	switch _, isRuntimeError := panicked.(runtime.Error); {
-	case !n.HasFiles() || !n.disk.HasFailed || isRuntimeError:
+	case !n.HasFiles() || !n.disk.HasFailedOrIsDamaged() || isRuntimeError:
 	case panicked != nil:
 		n.Halt(fmt.Errorf("panic: %v", panicked))
 	default:

@@ -87,7 +87,7 @@ func (n *Node) Load(index uint64, read func() (*ww.Entry, error)) {
 }
 
 // Halt ends the server's process, and doesn't return. That is a finding unless the disk has given
-// this start an error. After such an error, a call of panic, os.Exit, or log.Fatal is a Halt, too.
+// this start an error, or is damaged. Then a call of panic, os.Exit, or log.Fatal is a Halt, too.
 func (n *Node) Halt(reason error) {
 	if n.HasFiles() {
 		n.harness.Halt(fmt.Sprint(reason))

@@ -109,6 +109,7 @@ type Harness struct {
 	out        *writer
 	applyDelay time.Duration
 	diskFaults DiskFaults
+	fileFaults []FileFault
 
 	headerVersion uint64 // the version of whitewater.h that Whitewater has
 	reportsPanics bool   // a panic in this step can be sent as a Crash

@@ -2,6 +2,8 @@
 
 package ww
 
+import "strings"
+
 // RootFolder is the file number, like an inode number, of the server's top folder, Start.Folder.
 const RootFolder = 1
 
@@ -40,7 +42,37 @@ const (
 	SyncsFail     // applies to blocking syncs (ID 0); the event FileSynced has the result of others
 	SyncFailsOnce // like SyncsFail, but for one sync only
 	DiskIsFull    // nothing is created, and no file grows
+	// DiskIsDamaged makes no call fail. It says that the server's files have been damaged, so it
+	// may halt.
+	DiskIsDamaged
 )
+
+// FileFault is a fault that hits only some files.
+type FileFault struct {
+	Pattern string
+	Faults  DiskFaults // one flag for writes, reads, or syncs, and its count of reads
+}
+
+// Matches returns true if the pattern matches all of a path, which is relative to Start.Folder. A
+// `*` stands for any characters, also `/`. No other character is special.
+func (f FileFault) Matches(path string) bool {
+	parts := strings.Split(f.Pattern, "*")
+	if len(parts) == 1 {
+		return path == f.Pattern
+	}
+	first, middle, last := parts[0], parts[1:len(parts)-1], parts[len(parts)-1]
+	if !strings.HasPrefix(path, first) {
+		return false
+	}
+	rest := path[len(first):]
+	for _, part := range middle {
+		var isFound bool
+		if _, rest, isFound = strings.Cut(rest, part); !isFound {
+			return false
+		}
+	}
+	return strings.HasSuffix(rest, last)
+}
 
 // FileChange is one call on a file or a folder.
 type FileChange struct {
@@ -56,6 +88,11 @@ type FileChange struct {
 // DiskFaults returns the faults of this server's disk during the current event. One that strikes
 // only once is gone when ChangeFile has reported it.
 func (h *Harness) DiskFaults() DiskFaults { return h.diskFaults }
+
+// FileFaults returns the faults of single files during the current event, for SupportsFileFaults.
+// A call that fails once uses up the fault of the whole disk first, and otherwise the first of
+// these that matches. The adapter must then clear that element's Faults.
+func (h *Harness) FileFaults() []FileFault { return h.fileFaults }
 
 // ReadsBeforeFailure returns how many reads succeed before ReadFailsOnce applies.
 func (f DiskFaults) ReadsBeforeFailure() int { return int(f >> 16) }
@@ -89,7 +126,8 @@ func (h *Harness) Loaded(index uint64, entry *Entry, err error) {
 	h.out.end()
 }
 
-// Halt says that the process ends on purpose. That is a finding unless its disk has failed.
+// Halt says that the process ends on purpose. That is a finding unless its disk has failed, or is
+// damaged.
 func (h *Harness) Halt(reason string) { h.out.begin('B').text(reason).end() }
 
 // Unobservable ends the run without a finding against the library, because the adapter can't report
@@ -126,4 +164,11 @@ func (in *reader) files(s *Start) {
 		s.Files = append(s.Files, File{in.number(), string(in.bytes())})
 	}
 	s.NextFile = in.number()
+}
+
+func (in *reader) fileFaults() (faults []FileFault) {
+	for count := in.number(); count > 0; count-- {
+		faults = append(faults, FileFault{in.text(), DiskFaults(in.number())})
+	}
+	return faults
 }

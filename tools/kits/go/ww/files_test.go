@@ -1,4 +1,4 @@
-// Tests the frames of header version 6, and that an older Whitewater gets none of them.
+// Tests the frames of header versions 6 and 11, and that an older Whitewater gets none of them.
 
 package ww
 
@@ -28,5 +28,49 @@ func TestErrorWithoutAMessageIsNoPromise(t *testing.T) {
 		in := reader(h.out.take()[5:])
 		expectEqual(t, in.number(), uint64(7))
 		expectEqual(t, len(in.bytes()) == 0, err == nil)
+	}
+}
+
+var checkedRaft = Raft{Supports: SupportsFiles | SupportsFileFaults, RotOption: "rot",
+	Checked: CheckedFiles{Log: "a *.b", Meta: "c", Snapshot: "d"}}
+
+func helloOf(raft Raft) string {
+	out := &writer{}
+	raft.write(out)
+	return string(out.take())
+}
+
+func TestOnlyAnAdapterThatNeedsVersion11DeclaresIt(t *testing.T) {
+	expectEqual(t, uint64(SupportsFileFaults), uint64(1)<<31)
+	expectEqual(t, uint64(DiskIsDamaged), uint64(128))
+	expectEqual(t, Raft{Supports: SupportsFileFaults - 1}.headerVersion(), uint64(8))
+	for _, raft := range []Raft{
+		{Supports: SupportsFileFaults}, {Checked: CheckedFiles{Meta: "c"}}, {RotOption: "rot"}} {
+		expectEqual(t, raft.headerVersion(), uint64(11))
+	}
+}
+
+func TestHelloEndsWithTheCheckedFilesAndTheirOption(t *testing.T) {
+	hello := helloOf(checkedRaft.offeredTo(11))
+	end := new(writer).text("a *.b").text("c").text("d").text("rot").text("").data
+	expectEqual(t, hello[len(hello)-len(end):], string(end))
+}
+
+func TestOlderWhitewaterHearsNothingOfDamage(t *testing.T) {
+	expectEqual(t, helloOf(checkedRaft.offeredTo(10)), helloOf(Raft{Supports: SupportsFiles}))
+}
+
+func TestPatternMatchesTheWholePath(t *testing.T) {
+	matches := map[[2]string]bool{
+		{"log", "log"}: true, {"log", "log2"}: false, {"log", "data/log"}: false,
+		{"*", "a/b"}: true, {"*.wal", "a/1.wal"}: true, {"*.wal", "a/1.wal.broken"}: false,
+		{"a*a", "a"}: false, {"a*a", "aa"}: true, {"a**b", "ab"}: true, {"b*", "ab"}: false,
+		{"*b*c*", "abcd"}: true, {"*c*b*", "abcd"}: false, {"*ab*b", "ab"}: false,
+		{"?", "a"}: false, {"[a]", "[a]"}: true,
+	}
+	for pair, expected := range matches {
+		if (FileFault{Pattern: pair[0]}).Matches(pair[1]) != expected {
+			t.Errorf("the result for the pattern %q and the path %q is wrong", pair[0], pair[1])
+		}
 	}
 }

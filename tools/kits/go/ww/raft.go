@@ -70,7 +70,17 @@ type Raft struct {
 	// for any other Raft. Package lab sets it. Whitewater then skips the scenarios of later parts,
 	// and names the part and the rule behind each failure.
 	FinishedLabParts uint64
+
+	// Checked lists the files in which the store detects a flipped bit. Only these files rot.
+	Checked CheckedFiles
+	// RotOption names the option that switches on rot: its default means off, and the swarm draws
+	// it. If it is "", Checked always applies.
+	RotOption string
 }
+
+// CheckedFiles holds patterns like that of FileFault, by what the files contain. Each field
+// separates its patterns by spaces, as in "wal/*.log index".
+type CheckedFiles struct{ Log, Meta, Snapshot string }
 
 // Features is a set of things that a Raft can do. Each one allows more scenarios.
 type Features uint64
@@ -130,6 +140,9 @@ const (
 	// RetriesSoon says that a server retries within 25 election timeouts, so stalls are found
 	// sooner. A Whitewater that doesn't know this flag ignores it.
 	RetriesSoon
+
+	// SupportsFileFaults says that the adapter obeys Harness.FileFaults. Package sim sets this.
+	SupportsFileFaults
 )
 
 // Term returns the term number for a round and a candidate, for a Raft with the feature
@@ -178,6 +191,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= SupportsFileFaults || r.Checked != (CheckedFiles{}) || r.RotOption != "" {
+		return 11
+	}
 	if r.Supports >= FormsCluster || r.Needs >= NeedsThreeVoters {
 		return 8
 	}
@@ -195,6 +211,16 @@ func (r Raft) headerVersion() uint64 {
 		return 4
 	}
 	return 3
+}
+
+// offeredTo returns the description for a Whitewater with this version of whitewater.h. One before
+// version 11 can't damage files or fail a single one, so the adapter runs there without those.
+func (r Raft) offeredTo(headerVersion uint64) Raft {
+	if headerVersion < 11 {
+		r.Supports &^= SupportsFileFaults
+		r.Checked, r.RotOption = CheckedFiles{}, ""
+	}
+	return r
 }
 
 // write sends the hello, the frame `H` in tools/docs/formats.md. It leaves out the fields of later
@@ -220,6 +246,11 @@ func (r Raft) write(out *writer) {
 	if r.headerVersion() >= 7 {
 		out.numbers(uint64(r.Requests)).text(strings.Join(r.Operations, " "))
 		out.numbers(r.MinHeartbeatsPerElection)
+	}
+	if r.headerVersion() >= 11 {
+		const saveErrorsOption = "" // this kit doesn't ask for the errors of saves
+		out.text(r.Checked.Log).text(r.Checked.Meta).text(r.Checked.Snapshot)
+		out.text(r.RotOption).text(saveErrorsOption)
 	}
 	out.end()
 }

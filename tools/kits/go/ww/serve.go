@@ -47,7 +47,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 		switch letter {
 		case 'H':
 			_, h.headerVersion = in.number(), in.number()
-			raft.write(out)
+			raft.offeredTo(h.headerVersion).write(out)
 		case 'I':
 			entry := raft.FirstEntry(in.members())
 			out.begin('I').entry(entry).end()
@@ -58,6 +58,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			in.files(from)
 			h.diskFaults = DiskFaults(in.number())
 			from.SnapshotEvery = in.number()
+			h.fileFaults = in.fileFaults()
 			servers[number] = start(h, from)
 			h.finish(servers[number].Status())
 		case 'E':
@@ -65,6 +66,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			event := in.event()
 			h.applyDelay = in.time()
 			h.diskFaults = DiskFaults(in.number())
+			h.fileFaults = in.fileFaults()
 			server.Step(event)
 			h.finish(server.Status())
 		case 'W':

@@ -25,7 +25,7 @@ func (d *Disk) write(file *openFile, data []byte, position *int64, flags int) (u
 	}
 	change := ww.FileChange{Kind: ww.Write, File: node.number, Offset: uint64(offset), Data: data}
 	room := d.roomFor(node, offset, len(data))
-	if d.fails(change, ww.WritesFail|ww.WriteFailsOnce) {
+	if d.fails(change, ww.WritesFail, ww.WriteFailsOnce) {
 		return 0, syscall.EIO
 	} else if room <= 0 && d.fails(change, ww.DiskIsFull) {
 		return 0, syscall.ENOSPC
@@ -66,20 +66,6 @@ func (d *Disk) roomFor(node *inode, offset int64, size int) int64 {
 	return room
 }
 
-// faultsOfRead counts a read, and returns the faults that may hit it.
-func (d *Disk) faultsOfRead() ww.DiskFaults {
-	faults := d.harness.DiskFaults()
-	if d.IsFaultless {
-		return 0
-	}
-	if faults&ww.ReadFailsOnce != 0 && d.readsBeforeFault < faults.ReadsBeforeFailure() {
-		d.readsBeforeFault++
-		return ww.ReadsFail
-	}
-	d.readsBeforeFault = 0
-	return ww.ReadsFail | ww.ReadFailsOnce
-}
-
 // read fills data from *position on, and advances that.
 func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errno) {
 	node := file.node
@@ -92,8 +78,7 @@ func (d *Disk) read(file *openFile, data []byte, position *int64) (uintptr, errn
 		return 0, syscall.EISDIR
 	case len(data) == 0 || *position >= node.size: // this needs no disk, so it can't fail
 		return 0, 0
-	case d.fails(ww.FileChange{Kind: ww.ReadFile, File: node.number, Offset: uint64(*position)},
-		d.faultsOfRead()):
+	case d.failsToRead(node, *position):
 		return 0, syscall.EIO
 	}
 	count, err := d.transfer(syscall.SYS_PREAD64, node, data, *position)

@@ -34,7 +34,6 @@ type Server interface {
 type Disk struct {
 	IsFaultless bool // no fault is injected while this is set
 	IsWhole     bool // the server runs under package whole, with Folder as its working directory
-	HasFailed   bool // an injected fault has hit some call
 
 	harness  *ww.Harness
 	server   Server
@@ -50,8 +49,9 @@ type Disk struct {
 	// The paths outside of the simulated disk that we have warned about.
 	denied map[string]bool
 
-	hasFilledUp      bool // a short write has happened since the disk became full
-	readsBeforeFault int  // the reads that have succeeded while ReadFailsOnce was pending
+	hasFailed   bool // an injected fault has hit some call
+	hasFilledUp bool // a short write has happened since the disk became full
+	countdowns  []countdown
 }
 
 // Open takes over the folder that Whitewater has built for a start.
@@ -108,19 +108,6 @@ func (d *Disk) refuseOn(call, file string) (uintptr, errno) {
 	d.Refuse(fmt.Sprintf("%s on %q", call, file))
 	return 0, syscall.ENOSYS
 }
-
-// fails returns true if the disk has one of these faults, and then reports the change as failed.
-func (d *Disk) fails(change ww.FileChange, faults ww.DiskFaults) bool {
-	if faults &= d.harness.DiskFaults(); faults == 0 || d.IsFaultless {
-		return false
-	}
-	change.Error = faults & -faults // report one fault; a lasting one comes before "fails once"
-	d.harness.ChangeFile(change)
-	d.HasFailed = true
-	return true
-}
-
-func (d *Disk) isFull() bool { return d.harness.DiskFaults()&ww.DiskIsFull != 0 && !d.IsFaultless }
 
 // check returns the error of a real call if the server has caused it. Trouble of the real machine,
 // such as a full tmpfs, wouldn't repeat and isn't the library's fault, so it ends the run.

@@ -20,7 +20,7 @@ type pendingSync struct {
 func (d *Disk) sync(node *inode, kind ww.FileChangeKind) errno {
 	change := ww.FileChange{Kind: kind, File: node.number}
 	if !d.server.HasStarted() {
-		if d.fails(change, ww.SyncsFail|ww.SyncFailsOnce) {
+		if d.fails(change, ww.SyncsFail, ww.SyncFailsOnce) {
 			return syscall.EIO
 		}
 		d.report(change)
@@ -42,7 +42,7 @@ func (d *Disk) sync(node *inode, kind ww.FileChangeKind) errno {
 func (d *Disk) Synced(event ww.Event) {
 	var err errno
 	if event.Peer != 0 {
-		err, d.HasFailed = syscall.EIO, true
+		err, d.hasFailed = syscall.EIO, true
 	}
 	d.syncs[d.slotOf(event.ID)].result <- err
 }
