@@ -27,11 +27,14 @@ func init() {
 	})
 }
 
-// withFiles adds the option `store` to an adapter, and returns the arguments for sim.Main.
+// withFiles adds the options `store` and `rot` to an adapter, and returns the arguments for sim.Main.
 func withFiles(adapter sim.Adapter) (sim.Adapter, func(*sim.Node) sim.Server) {
 	adapter.Supports |= ww.SupportsFiles | ww.SupportsShutdown
 	adapter.Options = []ww.Option{{Name: "store", Values: "save files"}}
 	adapter.FilesOption = "store"
+	adapter.Checked = ww.CheckedFiles{Log: "data/log", Meta: "data/meta"}
+	adapter.Options = append(adapter.Options, ww.Option{Name: "rot", Values: "off on"})
+	adapter.RotOption = "rot"
 	if mistake != "" { // without a FilesOption, each run has files
 		adapter.Version, adapter.FilesOption = string(mistake), ""
 		adapter.Options[0].Values = "files"

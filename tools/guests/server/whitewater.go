@@ -20,6 +20,10 @@ func init() {
 		Name:     "example server",
 		Requests: ww.Get | ww.Put,
 		Supports: ww.NeverPreVote | ww.NeverCheckQuorum | ww.SupportsShutdown,
+
+		Checked:   ww.CheckedFiles{Log: "data/log", Meta: "data/meta"},
+		Options:   []ww.Option{{Name: "rot", Values: "off on"}},
+		RotOption: "rot",
 	}}, start)
 }
 

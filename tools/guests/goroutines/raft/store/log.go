@@ -26,7 +26,7 @@ func (s *Store) Append(first int, entries []raft.Entry) error {
 	var data []byte
 	var ends []int64
 	for _, entry := range entries {
-		data = append(data, newRecord(entry)...)
+		data = append(data, newRecord(entry, s.durable)...)
 		ends = append(ends, offset+int64(len(data)))
 	}
 	s.size += int64(len(data)) // if the write fails halfway, the next call cuts that half off
@@ -92,8 +92,8 @@ func (s *Store) truncate(last int) error {
 	return s.sync(s.log)
 }
 
-// recoverLog returns the entries before the first bad record, and cuts off the rest. It assumes
-// that a crash has torn this record, so it does not notice a disk that damages synced data.
+// recoverLog returns the entries before the first bad record, and cuts off the rest. It returns an
+// error instead if a crash can't have torn that record.
 func (s *Store) recoverLog() ([]raft.Entry, error) {
 	data, err := io.ReadAll(s.log)
 	if err != nil {
@@ -108,6 +108,9 @@ func (s *Store) recoverLog() ([]raft.Entry, error) {
 		end += int64(len(r))
 		entries, s.ends = append(entries, r.entry()), append(s.ends, end)
 	}
+	if next := len(entries) + 1; s.mistake != RotAsTornTail && wasDurable(next, data[end:]) {
+		return nil, fmt.Errorf("entry %d is damaged", next)
+	}
 	// Say the sync of entry 7 failed, and the process ended. We have just read 7 from the page
 	// cache, and will acknowledge it. Linux takes its page for clean, so we must write it again.
 	if s.mistake != TrustedCache {
@@ -120,4 +123,18 @@ func (s *Store) recoverLog() ([]raft.Entry, error) {
 	}
 	s.durable = len(entries)
 	return entries, nil
+}
+
+// wasDurable returns true if some intact record in `rest` was written after an entry had been
+// synced. It tries each offset, because the damage may have hit a length.
+//
+// An intact record alone proves nothing. If one append has the entries 5 and 6, a power loss can
+// keep the block of 6, and lose that of 5.
+func wasDurable(index int, rest []byte) bool {
+	for offset := range rest {
+		if r := firstRecord(rest[offset:]); r != nil && r.isIntact() && r.durable() >= index {
+			return true
+		}
+	}
+	return false
 }

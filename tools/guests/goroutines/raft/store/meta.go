@@ -1,15 +1,21 @@
-// The file `meta`: one line with the term and the vote.
+// The file `meta`: one line with the term, the vote, and their checksum.
 
 package store
 
 import (
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"os"
 	"path/filepath"
 )
 
-const metaFormat = "term %d vote %d\n"
+const voteFormat = "term %d vote %d"
+
+func metaLine(term, votedFor int) string {
+	vote := fmt.Sprintf(voteFormat, term, votedFor)
+	return fmt.Sprintf("%s checksum %08x\n", vote, crc32.ChecksumIEEE([]byte(vote)))
+}
 
 // SaveVote returns once the term and the vote are durable. A crash leaves both old or both new.
 func (s *Store) SaveVote(term, votedFor int) error {
@@ -18,7 +24,7 @@ func (s *Store) SaveVote(term, votedFor int) error {
 	if s.refusal != nil {
 		return s.refusal
 	}
-	meta, line := filepath.Join(s.folder, "meta"), fmt.Sprintf(metaFormat, term, votedFor)
+	meta, line := filepath.Join(s.folder, "meta"), metaLine(term, votedFor)
 	if s.mistake == NoRename {
 		return s.writeFile(meta, line)
 	}
@@ -53,7 +59,8 @@ func (s *Store) readVote() (term, votedFor int, err error) {
 	} else if err != nil {
 		return 0, 0, err
 	}
-	if _, err := fmt.Sscanf(string(line), metaFormat, &term, &votedFor); err != nil {
+	_, err = fmt.Sscanf(string(line), voteFormat, &term, &votedFor)
+	if err != nil || string(line) != metaLine(term, votedFor) {
 		return 0, 0, errors.New("meta is damaged")
 	}
 	return term, votedFor, nil

@@ -9,16 +9,18 @@ import (
 	"example/raft"
 )
 
-// A record has a checksum of all that follows, the command's length, the term, and the command.
-// The checksum covers the length and the term, so a run of zeros is no valid record.
+// A record has a checksum of all that follows, the command's length, the last index that was
+// durable when the record was written, the term, and the command. The checksum covers those
+// numbers, so a run of zeros is no valid record.
 type record []byte
 
-const lengthAt, termAt, commandAt = 4, 8, 16
+const lengthAt, durableAt, termAt, commandAt = 4, 8, 12, 16
 
-func newRecord(entry raft.Entry) record {
+func newRecord(entry raft.Entry, durable int) record {
 	r := append(make(record, commandAt), entry.Command...)
 	binary.BigEndian.PutUint32(r[lengthAt:], uint32(len(entry.Command)))
-	binary.BigEndian.PutUint64(r[termAt:], uint64(entry.Term))
+	binary.BigEndian.PutUint32(r[durableAt:], uint32(durable))
+	binary.BigEndian.PutUint32(r[termAt:], uint32(entry.Term))
 	binary.BigEndian.PutUint32(r, crc32.ChecksumIEEE(r[lengthAt:]))
 	return r
 }
@@ -39,6 +41,8 @@ func (r record) isIntact() bool {
 	return binary.BigEndian.Uint32(r) == crc32.ChecksumIEEE(r[lengthAt:])
 }
 
+func (r record) durable() int { return int(binary.BigEndian.Uint32(r[durableAt:])) }
+
 func (r record) entry() raft.Entry {
-	return raft.Entry{Term: int(binary.BigEndian.Uint64(r[termAt:])), Command: r[commandAt:]}
+	return raft.Entry{Term: int(binary.BigEndian.Uint32(r[termAt:])), Command: r[commandAt:]}
 }

@@ -25,11 +25,12 @@ const (
 	NoRename          Mistake = "no-rename"           // `meta` is replaced in place
 	NoFolderSync      Mistake = "no-folder-sync"      // no sync follows the rename
 	NoParentSync      Mistake = "no-parent-sync"      // nothing syncs the name of the folder itself
+	RotAsTornTail     Mistake = "rot-as-torn-tail"    // recovery cuts the log at any bad record
 )
 
 // Mistakes lists all mistakes.
 var Mistakes = []Mistake{IgnoredSyncError, TornTail, StaleDurableIndex, TrustedCache, NoRename,
-	NoFolderSync, NoParentSync}
+	NoFolderSync, NoParentSync, RotAsTornTail}
 
 // ErrBroken means that the store no longer knows what its files hold. The process must end.
 var ErrBroken = errors.New("the store is broken")
@@ -50,7 +51,7 @@ type Store struct {
 }
 
 // Open creates or recovers the store in a folder whose parent exists. The state that it returns is
-// durable.
+// durable. It fails if a bit has flipped in `meta`, or in the log before its last append.
 func Open(folder string, mistake Mistake) (*Store, raft.State, error) {
 	if err := os.Mkdir(folder, 0o700); err != nil && !errors.Is(err, os.ErrExist) {
 		return nil, raft.State{}, err
