@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 10;
+pub const HEADER_VERSION: u32 = 11;
 
 /// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;
@@ -177,6 +177,8 @@ pub struct Event {
     pub apply_delay_us: u64,
     pub disk_faults: u32,
     pub request: *const Request,
+    file_faults: *const c_void,
+    file_fault_count: usize,
 }
 
 #[repr(C)]
@@ -317,4 +319,9 @@ pub struct Raft<S> {
     pub requests: u32,
     pub operations: *const c_char,
     pub min_heartbeats_per_election: u32,
+    pub checked_log: *const c_char,
+    pub checked_meta: *const c_char,
+    pub checked_snapshot: *const c_char,
+    pub rot_option: *const c_char,
+    pub save_errors_option: *const c_char,
 }

@@ -64,6 +64,11 @@ fn to_abi<S: Server>(raft: &'static Raft) -> abi::Raft<Instance<S>> {
         requests: raft.requests.0 as u32,
         operations: text(&raft.operations.join(" ")),
         min_heartbeats_per_election: raft.min_heartbeats_per_election,
+        checked_log: ptr::null(),
+        checked_meta: ptr::null(),
+        checked_snapshot: ptr::null(),
+        rot_option: ptr::null(),
+        save_errors_option: ptr::null(),
     }
 }
 
