@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <tuple>
+
 namespace whitewater::raft::guest::adapter_test {
 namespace {
 
@@ -96,6 +98,60 @@ TEST(Adapter, NeedsDistinctWordsForItsOptions) {
         raft.struct_size = offsetof(ww_raft, obeys);  // version 1 ends here
         expect_problem(raft, "");
     }
+}
+
+TEST(Adapter, DeclaresDamageOnlyTogetherWithFiles) {
+    ww_raft raft = usable();
+    raft.supports = WW_SUPPORTS_FILE_FAULTS;
+    expect_problem(raft, "WW_SUPPORTS_FILE_FAULTS needs WW_SUPPORTS_FILES");
+    raft.supports |= WW_SUPPORTS_FILES;
+    expect_problem(raft, "");
+    for (const auto files :
+         {&ww_raft::checked_log, &ww_raft::checked_meta, &ww_raft::checked_snapshot}) {
+        raft = usable();
+        raft.*files = "data/*";
+        expect_problem(raft, "the checked files of ww_raft need WW_SUPPORTS_FILES");
+        raft.supports = WW_SUPPORTS_FILES;
+        expect_problem(raft, "");
+    }
+}
+
+TEST(Adapter, NamesAnOptionOnlyIfThatAndItsFeatureExist) {
+    const std::tuple<const char * ww_raft::*, std::string, const char*> cases[] = {
+        {&ww_raft::files_option, "files_option", "WW_SUPPORTS_FILES"},
+        {&ww_raft::rot_option, "rot_option", "checked_log, checked_meta, or checked_snapshot"},
+        {&ww_raft::save_errors_option, "save_errors_option", "WW_SUPPORTS_SAVE_ERRORS"}};
+    const ww_option option{"extra", "off on"};
+    for (const auto& [field, name, feature] : cases) {
+        ww_raft raft = usable();
+        raft.options = &option;
+        raft.option_count = 1;
+        raft.*field = "extra";
+        expect_problem(raft, "ww_raft." + name + " needs " + feature);
+        raft.supports = WW_SUPPORTS_FILES | WW_SUPPORTS_SAVE_ERRORS;
+        raft.checked_log = "log";
+        expect_problem(raft, "");
+        raft.*field = "other";
+        expect_problem(raft, "ww_raft." + name + " is 'other', which is no option");
+    }
+}
+
+TEST(Adapter, GetsErrorsOfSavesOnlyWithItsOptionAndWithoutFiles) {
+    const ww_option options[] = {{"errors", "off on"}, {"store", "save files"}};
+    ww_raft raft = usable();
+    EXPECT_FALSE(Adapter(raft).gets_save_errors({}));
+    raft.supports = WW_SUPPORTS_SAVE_ERRORS;
+    EXPECT_TRUE(Adapter(raft).gets_save_errors({}));
+    raft.supports |= WW_SUPPORTS_FILES;
+    raft.options = options;
+    raft.option_count = 2;
+    raft.save_errors_option = "errors";
+    raft.files_option = "store";
+    const Adapter adapter(raft);
+    EXPECT_FALSE(adapter.gets_save_errors({}));
+    EXPECT_FALSE(adapter.gets_save_errors({"off", "save"}));
+    EXPECT_TRUE(adapter.gets_save_errors({"on", "save"}));
+    EXPECT_FALSE(adapter.gets_save_errors({"on", "files"}));
 }
 
 }  // namespace
