@@ -65,9 +65,12 @@ void Replica::timer_fired() {
 }
 
 void Replica::synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) {
-    const auto outcome =
-        result == sim::SyncResult::durable ? raft::SyncOutcome::durable : raft::SyncOutcome::failed;
-    step(raft::Synced{raft::Token{ticket}, static_cast<raft::FileId>(file), outcome});
+    const WriteError error = std::exchange(write_error_, WriteError::none);
+    const bool has_failed = result == sim::SyncResult::failed || error != WriteError::none;
+    if (has_failed && effects_.survives_disk_errors) held_ = HeldMessages();
+    step(raft::Synced{raft::Token{ticket}, static_cast<raft::FileId>(file),
+                      has_failed ? raft::SyncOutcome::failed : raft::SyncOutcome::durable,
+                      error == WriteError::disk_full});
 }
 
 bool Replica::verifies_messages_from(NodeId from) const {
@@ -98,8 +101,7 @@ void Replica::execute_effects() {
     if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying()) take_snapshot();
 }
 
-// Executes the effects in the order that Effects prescribes. After a failed write, the disk lacks
-// what consensus has in memory, so the server halts.
+// Executes the effects in the order that Effects prescribes.
 void Replica::execute_portion() {
     if (!effects_.notes.empty() || !notes_.empty()) record_notes();
     for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
@@ -119,7 +121,7 @@ void Replica::execute_portion() {
     for (const raft::FileWrite& write : effects_.writes) {
         const sim::WriteResult result = machine_.write(static_cast<std::uint8_t>(write.file),
                                                        write.offset, effects_.view(write.bytes));
-        if (result == sim::WriteResult::failed) machine_.halt();
+        if (result == sim::WriteResult::failed) write_failed(write);
     }
     for (const raft::FileSync& sync : effects_.syncs)
         machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
@@ -139,6 +141,19 @@ void Replica::execute_portion() {
     if (!effects_.has_left && !effects_.exits) return;
     machine_.halt();
     if (!notes_.empty()) machine_.remark(notes_);  // its last words, which no later event can take
+}
+
+// The disk lacks what consensus has in memory, so the server halts, unless consensus deals with
+// that. It then hears of the error only with the sync. Otherwise, a server that repeats its write
+// at once would keep time from advancing.
+void Replica::write_failed(const raft::FileWrite& write) {
+    if (!effects_.survives_disk_errors) return machine_.halt();
+    write_error_ = machine_.is_disk_full() ? WriteError::disk_full : WriteError::io;
+    machine_.record({.kind = sim::Kind::file_error,
+                     .label = static_cast<std::uint8_t>(FileChange::Kind::write),
+                     .a = write.offset,
+                     .b = effects_.view(write.bytes).size()},
+                    write.file == raft::FileId::meta ? "meta" : "log");
 }
 
 void Replica::record_notes() {

@@ -98,6 +98,8 @@ class Replica : public sim::Process, private raft::StateMachine {
     std::string stacks() const { return consensus_->stacks(); }
 
   private:
+    // The reason of a failed write, which the next sync reports.
+    enum class WriteError : std::uint8_t { none, io, disk_full };
     // A client, and the attempt for which it wants an answer.
     struct Asker {
         NodeId client;
@@ -140,6 +142,7 @@ class Replica : public sim::Process, private raft::StateMachine {
                       const std::vector<raft::Committed>& entries) const override;
     void execute_effects();
     void execute_portion();
+    void write_failed(const raft::FileWrite& write);
     void record_notes();
     void restore(const raft::Restore& snapshot);
     void transmit();
@@ -183,6 +186,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     std::uint64_t reads_asked_ = 0;
     Bytes scratch_;
     std::string notes_;  // lines that consensus has logged, and no event has taken yet
+    WriteError write_error_{};
 };
 
 }  // namespace whitewater::kv

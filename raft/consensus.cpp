@@ -52,6 +52,7 @@ void Effects::clear() {
     said.clear();
     farewell = {};
     has_formed = false;
+    survives_disk_errors = false;
 }
 
 }  // namespace whitewater::raft

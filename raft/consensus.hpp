@@ -61,6 +61,7 @@ struct Synced {  // the sync that was requested with this token has ended
     Token token;
     FileId file{};
     SyncOutcome outcome{};
+    bool is_disk_full = false;  // the reason of a failure; see Effects::survives_disk_errors
 };
 struct Propose {  // append this command to the log; its bytes are valid during the step
     ByteView command;
@@ -263,6 +264,9 @@ struct Effects {
     std::vector<std::variant<OwnAnswer, SequenceItem>> said{};  // these follow `applied`
     ByteRange farewell{};     // only from start(): see sim::Machine::set_farewell()
     bool has_formed = false;  // it has seen all first members join the cluster
+    // A failed write doesn't stop the server, but lets the next sync fail. A failed sync drops all
+    // messages that wait for a token. REQUIRES: only one write and its sync are under way.
+    bool survives_disk_errors = false;
 
     void clear();
     ByteView view(ByteRange range) const {

@@ -67,6 +67,7 @@ class SimulatedMachine final : public Machine {
     void change_file(const FileChange& change) override;
     void stall(Duration lasting) override;
     void set_farewell(std::uint8_t kind, ByteView bytes) override;
+    bool is_disk_full() const override;
 
   private:
     World& world_;

@@ -16,7 +16,7 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
         return !rot_offsets(host, rot->area).empty();
     if (const auto* mends = std::get_if<DiskMends>(&fault)) {
         if (mends->part == MachinePart::state_machine) return !host.apply_faults.empty();
-        const bool may_still_halt = host.files && host.disk_error != 0 && !host.is_repaired;
+        const bool may_still_halt = host.disk_error != 0 && !host.is_repaired;
         return !host.disk_faults.empty() || host.awaits_repair || may_still_halt;
     }
     const auto* slow = std::get_if<DiskSlow>(&fault);

@@ -124,6 +124,9 @@ class Machine {
     // If this process ends while its machine runs on, each other server gets this message, as a
     // kernel resets the connections of a dead process.
     virtual void set_farewell(std::uint8_t /*kind*/, ByteView /*bytes*/) {}
+
+    // Returns true if no file can grow at the moment.
+    virtual bool is_disk_full() const { return false; }
 };
 
 }  // namespace whitewater::sim

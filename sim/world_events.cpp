@@ -96,7 +96,7 @@ void World::State::fire_timer(const Event& event) {
 
 void World::State::catch_up(const Event& event) {
     Host& host = *hosts[event.node];
-    if (host.files && host.awaits_repair && host.is_repaired) return restart_if_repaired(host);
+    if (host.awaits_repair && host.is_repaired) return restart_if_repaired(host);
     if (host.is_paused || host.waiting.empty()) return;
     const Event first = host.waiting.front();
     host.waiting.pop_front();

@@ -85,6 +85,8 @@ set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
 whitewater_script(guests/real_folders guests
   COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(guests/save_errors guests TIER ci
+  COMMAND ${tests}/raft/guest/save_errors/check ${whitewater})
 whitewater_script(guests/own_state guests TIER ci
   COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd etcd_server hashicorp hashicorp_files libraft)

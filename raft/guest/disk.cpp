@@ -83,7 +83,8 @@ void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
     }
     if (save.entry_count > 0) extend_replaced_log(save);
     const bool is_whole = contents_.continues_snapshot();
-    if (save.snapshot.index != 0 || !was_whole || !is_whole)
+    const bool is_outdated = std::exchange(shows_failed_saves_, false);
+    if (save.snapshot.index != 0 || !was_whole || !is_whole || is_outdated)
         follow_entries({1}, seen);
     else if (save.first_index != 0)
         follow_entries({save.first_index}, seen);
@@ -92,6 +93,16 @@ void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
 
     Observation& persisting = observe(ObservationKind::persisting, log_.last(), seen);
     persisting.detail = save.key_count > 0 || save.compact_index != 0 ? 1 : 0;
+}
+
+Index Disk::take_back(const DiskContents& durable) {
+    ww_save kept{};
+    kept.term = hard_state().term.value;
+    kept.voted_for = hard_state().vote.value;
+    contents_ = durable;
+    contents_.apply(kept);
+    shows_failed_saves_ = true;
+    return first_difference({1});
 }
 
 void Disk::load_snapshot() {
@@ -124,15 +135,24 @@ void Disk::extend_replaced_log(const ww_save& save) {
     }
 }
 
+Index Disk::last_usable_entry() const {
+    return contents_.continues_snapshot() ? contents_.last() : snapshot().last().index;
+}
+
+// Returns the first index from `from` on at which the log and the contents differ, or either ends.
+Index Disk::first_difference(Index from) {
+    const Index last = std::min(last_usable_entry(), log_.last().index);
+    Index index = std::max(from, next(snapshot().last().index));
+    while (index <= last && is_same(log_.at(index), encoded(contents_.at(index))))
+        index = next(index);
+    return index;
+}
+
 // Makes the log equal to the contents from `from` on. Some libraries save entries again, and that
 // doesn't change the log.
 void Disk::follow_entries(Index from, std::vector<Observation>& seen) {
-    const Index base = snapshot().last().index;
-    const Index last = contents_.continues_snapshot() ? contents_.last() : base;
-    Index index = std::max(from, next(base));
-    while (index <= std::min(last, log_.last().index) &&
-           is_same(log_.at(index), encoded(contents_.at(index))))
-        index = next(index);
+    const Index last = last_usable_entry();
+    Index index = first_difference(from);
     if (index <= log_.last().index) {
         observe(ObservationKind::truncated, log_.id_at(index), seen);
         log_.truncate_from(index);

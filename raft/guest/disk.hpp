@@ -39,6 +39,11 @@ class Disk {
     // Does both, and returns the token.
     Token save(const ww_save& save, Effects& effects, std::vector<Observation>& seen);
 
+    // Returns the contents to `durable`, but keeps the term and the vote. log() follows only with
+    // the next save, which may repeat the entries. Returns the first index at which it differs.
+    Index take_back(const DiskContents& durable);
+
+    DiskFiles& files() { return files_; }
     // Records that a sync has ended.
     void synced(const Synced& sync, Effects& effects) { files_.synced(sync, effects); }
     Token durable() const { return files_.durable(); }
@@ -68,6 +73,8 @@ class Disk {
     void load_contents();
     void load_snapshot();
     void extend_replaced_log(const ww_save& save);
+    Index last_usable_entry() const;
+    Index first_difference(Index from);
     void follow_entries(Index from, std::vector<Observation>& seen);
     Entry encoded(const ww_entry& entry);
     Observation& observe(ObservationKind kind, EntryId entry, std::vector<Observation>& seen) const;
@@ -75,6 +82,7 @@ class Disk {
     DiskContents contents_;
     DiskFiles files_;
     Log log_;
+    bool shows_failed_saves_ = false;  // in `log_`, but not in `contents_`
     std::vector<Log> replaced_logs_;
     ConfigurationLog configurations_{ConfigurationEntry{}};  // only their IDs are known
     Bytes tagged_;                                           // the latest result of encoded()

@@ -3,6 +3,8 @@
 
 #include <variant>
 
+#include "raft/guest/call.hpp"
+
 namespace whitewater::raft::guest {
 
 namespace {
@@ -78,17 +80,48 @@ DiskFiles::Write DiskFiles::prepare(const ww_save& save, const DiskContents& con
     return write;
 }
 
-// Writes a save as a log record, or to the file `meta` if it has only a term and a vote. The two
-// files are synced separately, so `meta` is used only if all earlier records are durable.
+// A checkpoint holds all earlier saves, so it replaces those of the batch.
+void DiskFiles::Batch::add(const Write& write, ByteView write_room) {
+    whole.fits_meta = write.fits_meta && is_empty();
+    whole.token = write.token;
+    whole.hard_state = write.hard_state;
+    if (write.checkpoint.bytes().empty()) {
+        append(part_of(write_room, write.record), room);
+        ++count;
+    } else {
+        whole.checkpoint = write.checkpoint;
+        room.clear();
+        count = 0;
+    }
+}
+
 void DiskFiles::write(const Write& write, ByteView room, Effects& effects) {
+    const ByteView save = part_of(room, write.record);
+    write_saves(write, save, save.empty() ? 0 : 1, effects);
+}
+
+void DiskFiles::write(const Batch& batch, Effects& effects) {
+    write_saves(batch.whole, batch.room, batch.count, effects);
+}
+
+void DiskFiles::return_to(const Position& position) {
+    storage_ = position.storage;
+    records_ = position.records;
+    last_record_ = position.last_record;
+}
+
+// Writes saves as a log record, or to the file `meta` if they have only a term and a vote. The two
+// files are synced separately, so `meta` is used only if all earlier records are durable.
+void DiskFiles::write_saves(const Write& write, ByteView saves, std::uint64_t count,
+                            Effects& effects) {
     Persist persist{write.token, write.hard_state, {}, {}, write.checkpoint.bytes()};
     if (!write.fits_meta || last_record_ > durable()) {
-        records_ = persist.snapshot.empty() ? next(records_) : write.checkpoint.last().index;
-        persist.first = persist.last = records_;
+        if (!persist.snapshot.empty()) records_ = write.checkpoint.last().index;
+        persist.first = next(records_);
+        persist.last = records_ = {records_.value + count};
         last_record_ = write.token;
     }
-    const ByteRange range = write.record;
-    storage_.persist(persist, room.subspan(range.begin, range.end - range.begin), effects);
+    storage_.persist(persist, saves, effects);
 }
 
 }  // namespace whitewater::raft::guest

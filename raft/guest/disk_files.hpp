@@ -23,6 +23,21 @@ class DiskFiles {
         // If not empty, the whole disk contents, which replace all earlier saves.
         Snapshot checkpoint;
     };
+    // Writes that share one record of the file `log`, so that the disk gets all of them or none.
+    struct Batch {
+        void add(const Write& write, ByteView write_room);
+        bool is_empty() const { return whole.token == Token{}; }
+
+        Write whole;
+        Bytes room;
+        std::uint64_t count = 0;  // of the saves in `room`, which follow the checkpoint
+    };
+    // How far the files are written.
+    struct Position {
+        Storage storage;
+        Index records;
+        Token last_record;
+    };
 
     // Puts what survived into `contents`. Returns the reason if the files are corrupt.
     std::optional<Corruption> recover(const DiskImage& image, DiskContents& contents,
@@ -34,6 +49,11 @@ class DiskFiles {
     Write prepare(const ww_save& save, const DiskContents& contents, Bytes& room);
     // REQUIRES: writes come in the order in which they were prepared.
     void write(const Write& write, ByteView room, Effects& effects);
+    void write(const Batch& batch, Effects& effects);
+
+    Position position() const { return {storage_, records_, last_record_}; }
+    // Forgets the writes since then. REQUIRES: none of them has reached the disk.
+    void return_to(const Position& position);
 
     void synced(const Synced& sync, Effects& effects) {
         storage_.synced(sync.file, sync.token, effects);
@@ -41,6 +61,7 @@ class DiskFiles {
     Token durable() const { return storage_.durable(); }
 
   private:
+    void write_saves(const Write& write, ByteView saves, std::uint64_t count, Effects& effects);
     bool replay(ByteView record, DiskContents& contents);
     void encode_record(const ww_save& save, Bytes& out) const;
 

@@ -206,6 +206,10 @@ void Guest::go_on() {
     if (context_->call.leaves || playback_->has_actions_left()) return playback_->play();
     if (playback_->has_unprocessed_commit()) return playback_->follow_commit();
     if (store_->saved_id() != 0) return deliver({WW_SAVED, {}, store_->take_saved_id()});
+    if (store_->has_failure()) {
+        const SaveStore::Failure failure = store_->take_failure();
+        return deliver({WW_SAVE_FAILED, {}, failure.last_id, {failure.is_disk_full ? 1U : 0U}});
+    }
     if (applier_->is_early_snapshot_due()) {
         const Snapshot state = applier_->take_early_snapshot();
         return deliver({WW_SNAPSHOT_TAKEN, state.bytes(), state.last().index.value});
@@ -315,8 +319,10 @@ void Guest::conclude() {
     const MonotonicClock& clock = context_->clock;
     context_->observer.take(effects.observations);
     effects.durable = store_->durable();
+    effects.survives_disk_errors = store_->survives_errors();
     effects.has_formed = context_->has_formed && !playback_->is_busy();
-    const bool has_work = playback_->is_busy() || store_->saved_id() != 0 || !waiting_.empty() ||
+    const bool has_work = playback_->is_busy() || store_->saved_id() != 0 ||
+                          store_->has_failure() || !waiting_.empty() ||
                           applier_->is_early_snapshot_due() || playback_->has_unprocessed_commit();
     effects.has_more =
         context_->failure || (has_work && !playback_->is_blocked() && !effects.has_left);
@@ -345,6 +351,8 @@ std::string_view Guest::word_for(const Event& event) {
             return "tick";
         case WW_SAVED:
             return "end_of_save";
+        case WW_SAVE_FAILED:
+            return "failed_save";
         case WW_PROPOSE:
             return "proposal";
         case WW_READ:

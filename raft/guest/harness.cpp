@@ -263,7 +263,7 @@ void Harness::add_functions_for_files() {
         });
     receive<&ww_harness::halt>([](ww_harness* harness, const char* reason) {
         perform(harness, "halt", {},
-                [&](Guest& guest) { own_store(*guest.store_).halt(text_or_empty(reason)); });
+                [&](Guest& guest) { guest.store_->halt(text_or_empty(reason)); });
     });
     receive<&ww_harness::unobservable>([](ww_harness* harness, const char* sentence) {
         perform(harness, "unobservable", {}, [&](Guest& guest) {

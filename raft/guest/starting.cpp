@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "raft/guest/actions.hpp"
+#include "raft/guest/fallible_store.hpp"
 #include "raft/guest/files/own_store.hpp"
 #include "raft/guest/guest.hpp"
 #include "raft/guest/planning.hpp"
@@ -91,7 +92,10 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
               "files need a folder and a machine");
         store_ = std::make_unique<OwnStore>(context, *applier_, make_folder_);
     } else {
-        auto simulated = std::make_unique<SimulatedStore>(context, *applier_);
+        std::unique_ptr<SimulatedStore> simulated =
+            context.adapter.gets_save_errors(context.settings.options)
+                ? std::make_unique<FallibleStore>(context, *applier_)
+                : std::make_unique<SimulatedStore>(context, *applier_);
         corruption = simulated->recover(disk);
         store_ = std::move(simulated);
     }

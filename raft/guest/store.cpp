@@ -45,6 +45,12 @@ ww_save SaveStore::checked(ww_save change) {
     return change;
 }
 
+void SaveStore::halt(const std::string& /*reason*/) {
+    check_failed(__FILE__, __LINE__,
+                 "the server has no files, and gets no errors of saves; see WW_SUPPORTS_FILES and "
+                 "WW_SUPPORTS_SAVE_ERRORS");
+}
+
 std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
     if (auto corruption = context().disk.recover(image, *context().effects)) return corruption;
     if (const auto first = context().adapter.first_entry(context().first_members)) {
@@ -56,14 +62,17 @@ std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
     return std::nullopt;
 }
 
-// Records a save as an action of the current call. Context::disk changes at once, because later
-// actions of the call may rely on it. The write begins only when the action is played.
 void SimulatedStore::save(const ww_save& change) {
     if (change.id != 0 && change.id <= last_save_id_)
         return context().fail(
             "adapter", "save_id",
             fmt::format("save() got the ID {} after {}", change.id, last_save_id_));
-    const ww_save whole = checked(change);
+    record(checked(change));
+}
+
+// Context::disk changes at once, because later actions of the call may rely on it. The write begins
+// only when the action is played.
+void SimulatedStore::record(const ww_save& whole) {
     // This save may remove entries that the call has applied, so find those while the log has them.
     if (whole.snapshot.index != 0 || whole.compact_index != 0) applier().match_applied_entries();
     last_save_id_ = std::max(last_save_id_, whole.id);
@@ -84,8 +93,18 @@ void SimulatedStore::save(const ww_save& change) {
 
 void SimulatedStore::play(std::size_t position, const RecordedCall::Saving& saving) {
     context().reporter.saves(position, saving);
-    context().disk.write(saving.write, context().call.bytes, *context().effects);
+    write(saving);
     if (saving.blocks) blocked_until_ = saving.write.token;
+}
+
+void SimulatedStore::write(const RecordedCall::Saving& saving) {
+    context().disk.write(saving.write, context().call.bytes, *context().effects);
+}
+
+Range<std::uint64_t> SimulatedStore::give_up_open_saves() {
+    const Range<std::uint64_t> ids(saves_.front().id, saves_.back().id);
+    saves_.clear();
+    return ids;
 }
 
 // Notes which saves a finished sync has made durable, and tells the checkers. After a failed sync,

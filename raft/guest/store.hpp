@@ -2,13 +2,16 @@
 #pragma once
 
 #include <deque>
+#include <string>
 #include <utility>
 
 #include "raft/guest/applier.hpp"
+#include "sim/base/range.hpp"
 
 namespace whitewater::raft::guest {
 
-// SimulatedStore and OwnStore implement this. Both keep Context::disk up to date for the checkers.
+// SimulatedStore, FallibleStore, and OwnStore implement this. Each keeps Context::disk up to date
+// for the checkers.
 class SaveStore {
   public:
     // Says what the end of a sync means for the server.
@@ -18,6 +21,11 @@ class SaveStore {
         unblocked,    // the server was blocked on this sync of a file, and can go on
         file_synced,  // the server gets the event WW_FILE_SYNCED
     };
+    // The contents of a WW_SAVE_FAILED.
+    struct Failure {
+        std::uint64_t last_id = 0;
+        bool is_disk_full = false;
+    };
 
     SaveStore(Context& context, Applier& applier) : context_(context), applier_(applier) {}
     virtual ~SaveStore() = default;
@@ -25,8 +33,9 @@ class SaveStore {
     // Adds what only this store knows to the argument of the adapter's start().
     virtual void describe(ww_start& /*start*/) {}
     virtual void begin_call() {}
-    // Records the action save() of whitewater.h.
+    // These record the actions save() and halt() of whitewater.h.
     virtual void save(const ww_save& change) = 0;
+    virtual void halt(const std::string& reason);
 
     // Returns false if the adapter's recorded action must wait for the next batch of Effects.
     virtual bool may_play(const RecordedCall::Action& /*action*/) const { return true; }
@@ -51,6 +60,12 @@ class SaveStore {
     virtual std::uint64_t saved_id() const { return 0; }
     virtual std::uint64_t take_saved_id() { return 0; }
 
+    // Returns the value for Effects::survives_disk_errors.
+    virtual bool survives_errors() const { return false; }
+    // Returns true if a WW_SAVE_FAILED is due. Take it right before the call that delivers it.
+    virtual bool has_failure() const { return false; }
+    virtual Failure take_failure() { return {}; }
+
     // Returns the save as the disk needs it. Throws CheckFailure if it is impossible.
     ww_save checked(ww_save change);
 
@@ -64,12 +79,12 @@ class SaveStore {
 };
 
 // Encodes each save into Whitewater's own files, which lose what was not synced.
-class SimulatedStore final : public SaveStore {
+class SimulatedStore : public SaveStore {
   public:
     using SaveStore::SaveStore;
 
     // Reads the files that survived. Returns the reason if they are corrupt.
-    std::optional<Corruption> recover(const DiskImage& image);
+    virtual std::optional<Corruption> recover(const DiskImage& image);
 
     void save(const ww_save& change) override;
     void play(std::size_t position, const RecordedCall::Saving& saving) override;
@@ -81,6 +96,14 @@ class SimulatedStore final : public SaveStore {
     std::uint64_t last_save_id() const override { return last_save_id_; }
     std::uint64_t saved_id() const override { return saved_id_; }
     std::uint64_t take_saved_id() override { return std::exchange(saved_id_, 0); }
+
+  protected:
+    // Adds a save to the call. REQUIRES: checked() has returned it.
+    virtual void record(const ww_save& whole);
+    // Begins to write a save that takes effect now.
+    virtual void write(const RecordedCall::Saving& saving);
+    // Forgets the saves that aren't durable, and returns their IDs. REQUIRES: there are some.
+    Range<std::uint64_t> give_up_open_saves();
 
   private:
     struct Save {

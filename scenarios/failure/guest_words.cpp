@@ -188,6 +188,9 @@ std::string event_words(const ww_event& event) {
         // Here and in a change of members, `peer` is a flag, and not a server; see whitewater.h.
         case WW_FILE_SYNCED:
             return fmt::format("sync {} has {}", event.id, event.peer == 0 ? "finished" : "failed");
+        case WW_SAVE_FAILED:
+            return fmt::format("the open saves up to {} have failed{}", event.id,
+                               event.peer == 0 ? "" : ", because the disk is full");
         case WW_SHUT_DOWN:
             return "is asked to shut down";
         case WW_PROPOSE:

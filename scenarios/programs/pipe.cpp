@@ -138,8 +138,7 @@ void step(void* to, const ww_event* event) {
     const auto asks_for = [&server](std::uint64_t features) {
         return (server.program->described().raft().supports & features) != 0;
     };
-    const bool gets_disk_faults =
-        asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE | WW_SUPPORTS_SAVE_ERRORS);
+    const bool gets_disk_faults = asks_for(WW_SUPPORTS_FILES | WW_OWN_STATE);
     if (gets_disk_faults || asks_for(WW_SUPPORTS_LATE_APPLYING)) out.number(event->apply_delay_us);
     if (gets_disk_faults) out.number(event->disk_faults);
     if (asks_for(WW_SUPPORTS_FILE_FAULTS))

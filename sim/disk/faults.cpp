@@ -19,6 +19,13 @@ namespace whitewater::sim {
     return std::nullopt;
 }
 
+bool SimulatedMachine::is_disk_full() const {
+    const std::vector<DiskFault>& faults = world_.state_->host(id_).disk_faults;
+    return std::any_of(faults.begin(), faults.end(), [](const DiskFault& active) {
+        return std::holds_alternative<DiskFull>(active.fault);
+    });
+}
+
 bool World::State::fail(Host& host, DiskFails::Operation operation) {
     const auto found = std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
                                     [operation](const DiskFault& each) {
@@ -65,7 +72,7 @@ void World::State::halt(Host& host) {
     const CausedBy error(cause, host.awaits_repair ? host.disk_error : cause);
     crash(host, host.files ? CrashStyle::killed : settings.disk.crash, 0);
     // n1's sync fails, the disk is repaired, and only then does n1's own code get to the error.
-    if (host.files && host.awaits_repair && host.is_repaired) queue_catch_up(host);
+    if (host.awaits_repair && host.is_repaired) queue_catch_up(host);
 }
 
 void World::State::mend_disk(Host& host) {

@@ -15,7 +15,7 @@ enum class Milestone : std::uint8_t {
     of_step,  // an effect of a scenario's step; all of these are kept
     election,
     lifecycle,  // a crash, restart, pause, or resume
-    failed_sync,
+    failed_save,
     members,
     log,  // a truncation or a snapshot
     transfer,
@@ -61,9 +61,9 @@ class Milestones {
         if (is_lifecycle_event(event))
             return trace_.step_behind(event.seq) != 0 ? Milestone::of_step : Milestone::lifecycle;
         if (trace_.is_election(event.seq)) return Milestone::election;
-        // Only the first failed sync of each server is mentioned.
-        if (event.kind == Kind::sync_failed && failed_.insert(event.node).second)
-            return Milestone::failed_sync;
+        // Only the first failed save of each server is mentioned.
+        if (is_failed_save(event) && failed_.insert(event.node).second)
+            return Milestone::failed_save;
         if (is(TraceKind::snapshot_taken) && trace_.step_behind(event.seq) != 0)
             return Milestone::of_step;
         if (is(TraceKind::truncated) || is(TraceKind::snapshot_loaded)) return Milestone::log;
@@ -87,6 +87,13 @@ class Milestones {
                (!call.reads.empty() && event.seq == call.reads.back()) ||
                (!call.proposals.empty() &&
                 (event.seq == call.proposals.front() || event.seq == call.proposals.back()));
+    }
+
+    // Returns true for an error in the files that Whitewater keeps for a server. Only these have
+    // the event `sync_begun`, and a store's own files get a story of their own.
+    bool is_failed_save(const Record& event) const {
+        if (event.kind != Kind::file_error) return event.kind == Kind::sync_failed;
+        return event.seq < trace_.last() && trace_.event(event.seq + 1).kind == Kind::sync_begun;
     }
 
     bool is_lifecycle_event(const Record& event) const {

@@ -85,6 +85,8 @@ constexpr std::pair<TraceKind, const char*> event_forms[] = {
 const char* form_of(const EventClaim& claim) {
     const Record& record = claim.record;
     const auto kind = static_cast<TraceKind>(record.kind);
+    if (record.kind == sim::Kind::file_error)
+        return "{node}'s save failed, because it could not write to its {text} file.";
     if (kind == TraceKind::result)
         return form_in(result_forms, static_cast<ResultWord>(record.label),
                        "{node}'s {request} ended.");

@@ -26,7 +26,7 @@ class FileHistory {
         : trace_(trace), server_(server) {
         for (const Record& event : events)
             if (event.node == server) note_outcome(event);
-        if (!has_files_) return;
+        if (!has_files_ || has_saves_) return;
         for (const Record& event : events)
             if (event.node == server) add(event);
     }
@@ -78,6 +78,7 @@ class FileHistory {
     // it.
     void note_outcome(const Record& event) {
         has_files_ |= of_kind(Kind::file_call, Kind::file_error)(event);
+        has_saves_ |= event.kind == Kind::sync_begun;
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
         // The call only begins a sync. A later event, whose cause is that call, says how it ended.
@@ -270,6 +271,7 @@ class FileHistory {
     const sim::Trace& trace_;
     NodeId server_;
     bool has_files_ = false;
+    bool has_saves_ = false;   // Whitewater keeps its files, although a write to them may fail
     bool has_failed_ = false;  // an append has failed since the latest successful save
     std::map<Seq, std::string> loss_words_;  // a word such as "torn" for each call that went wrong
     std::set<std::string_view> changed_;     // the paths changed since the latest successful save

@@ -44,7 +44,7 @@ class OwnStore final : public SaveStore {
     void intend(const ww_save& change);
     void settle(std::uint64_t id, const char* error);
     void loaded(std::uint64_t index, const ww_entry* entry, const char* error);
-    void halt(const std::string& reason);
+    void halt(const std::string& reason) override;
 
   private:
     // The state that must survive a restart of the server. The simulated machine keeps it in

@@ -9,6 +9,10 @@
 #define BUG(name) (bugs != NULL && strstr(bugs, name) != NULL)
 static const char* bugs;
 
+#ifndef OWN_MATCH /* the last entry on a leader's disk */
+#define OWN_MATCH(s) (s)->last
+#endif
+
 enum { MOST_SERVERS = 32, BATCH = 8 };
 
 typedef struct {
@@ -114,7 +118,7 @@ static void commit_up_to(server* s, uint64_t index) {
 }
 
 static void advance_commit(server* s) {
-    s->match[s->settings.id] = s->last;
+    s->match[s->settings.id] = OWN_MATCH(s);
     for (uint64_t index = s->last; index > s->commit; --index) {
         if (s->log[index].term != s->term && !BUG("commits_old_terms")) return;
         uint32_t copies = BUG("commits_with_a_minority") ? 1 : 0;

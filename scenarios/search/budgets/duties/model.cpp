@@ -142,8 +142,12 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         server.synced = now_;
         if (now_ - server.sync_began > raft.heartbeat / 2) server.slow_sync_ended = now_;
     } else {
-        // A failed sync ends with this event, in place of `file_synced`.
+        // A failed sync ends with one of these events, in place of `file_synced` or `sync_done`.
         if (record.kind == Kind::file_error && kv::is_file_sync(record)) --server.syncs;
+        if (record.kind == Kind::sync_failed) {
+            --server.syncs;
+            server.is_dirty.at(record.label) = true;
+        }
         server.disturbed_until = std::max(server.disturbed_until, now_);
     }
     if (record.kind == Kind::pause || record.kind == Kind::resume)
