@@ -10,67 +10,16 @@
 #include <stdio.h>
 #include <whitewater.h>
 
+#include "disk.h"
 #include "messages.h"
-#include "server_memory.h"
+#include "server.h"
 #include "version.h"
-
-enum { MAX_SERVERS = 64 }; /* Whitewater has no more */
-
-/* A callback of libraft that runs after the current event, or once a save is on disk. */
-typedef struct callback {
-    struct callback *next;
-    uint64_t after_save;
-    struct raft_io_send *sent;
-    struct raft_io_append *appended;
-} callback;
-
-typedef struct { callback *first, *last; } queue;
-
-typedef struct {
-    struct raft raft;
-    struct raft_io io; /* its `impl` points to this server; `data` belongs to libraft */
-    struct raft_fsm fsm;
-    struct raft_tracer tracer;
-    server_memory memory;
-    ww_harness *harness;
-    const ww_start *from; /* valid during start() */
-
-    uint64_t now_us, next_tick_us, tick_interval_us, random_state;
-    raft_io_tick_cb tick;
-    raft_io_recv_cb receive;
-
-    uint64_t term, last_index, last_save, saved;
-    uint32_t voted_for;
-    queue appends, sends;
-    void *scratch;
-    size_t scratch_size;
-    uint64_t match_index[MAX_SERVERS];
-    uint8_t votes[MAX_SERVERS];
-} server;
-
-static struct raft_buffer copy_of(ww_bytes bytes) {
-    void *copy = memcpy(raft_malloc(bytes.size), bytes.data, bytes.size);
-    return (struct raft_buffer){.base = copy, .len = bytes.size};
-}
 
 /* libraft wants an address for each server. The result stays valid. */
 static const char *address_of(uint32_t id) {
     static char addresses[MAX_SERVERS + 1][11];
     if (addresses[id][0] == 0) snprintf(addresses[id], sizeof addresses[id], "%u", id);
     return addresses[id];
-}
-
-/* Returns zeroed memory that is valid until the next call. The harness copies what it gets. */
-static void *scratch(server *self, size_t size) {
-    if (size > self->scratch_size)
-        self->scratch = raft_realloc(self->scratch, self->scratch_size = size);
-    return memset(self->scratch, 0, size);
-}
-
-static void call_later(queue *into, callback what) {
-    callback **end = into->first == NULL ? &into->first : &into->last->next;
-    *end = into->last = raft_malloc(sizeof what);
-    **end = what;
 }
 
 static void run_callbacks(server *self) {
@@ -83,72 +32,8 @@ static void run_callbacks(server *self) {
         raft_free(due->first);
         due->first = now.next;
         if (now.sent != NULL) now.sent->cb(now.sent, 0);
-        if (now.appended != NULL) now.appended->cb(now.appended, 0);
+        if (now.appended != NULL) now.appended->cb(now.appended, now.error);
     }
-}
-
-/* ---- Disk ------------------------------------------------------------------------------------- */
-
-static int load(struct raft_io *io, raft_term *term, raft_id *voted_for,
-                struct raft_snapshot **snapshot, raft_index *first_index,
-                struct raft_entry *entries[], size_t *count) {
-    const ww_start *from = ((server *)io->impl)->from;
-    *term = from->term, *voted_for = from->voted_for;
-    *snapshot = NULL, *first_index = from->first_index;
-    *count = from->entry_count;
-    *entries = raft_calloc(*count, sizeof **entries);
-    for (size_t i = 0; i < *count; ++i) {
-        const ww_entry *entry = &from->entries[i];
-        const struct raft_buffer data = copy_of(entry->data);
-        (*entries)[i] = (struct raft_entry){.term = entry->term, .type = entry->tag, .buf = data,
-                                            .batch = data.base};
-    }
-    return 0;
-}
-
-static void save(server *self, ww_save save) {
-    save.struct_size = sizeof save;
-    save.term = self->term, save.voted_for = self->voted_for;
-    self->harness->save(self->harness, &save);
-}
-
-static int set_term(struct raft_io *io, raft_term term) {
-    server *self = io->impl;
-    self->term = term, self->voted_for = 0;
-    save(self, (ww_save){.id = 0});
-    return 0;
-}
-
-static int set_vote(struct raft_io *io, raft_id id) {
-    server *self = io->impl;
-    self->voted_for = id;
-    save(self, (ww_save){.id = 0});
-    return 0;
-}
-
-static int append(struct raft_io *io, struct raft_io_append *request,
-                  const struct raft_entry entries[], unsigned count, raft_io_append_cb done) {
-    static const uint32_t kinds[] = {
-        [RAFT_COMMAND] = WW_COMMAND, [RAFT_BARRIER] = WW_NOOP, [RAFT_CHANGE] = WW_CONFIGURATION};
-    server *self = io->impl;
-    ww_entry *copy = scratch(self, count * sizeof *copy);
-    for (unsigned i = 0; i < count; ++i)
-        copy[i] = (ww_entry){.term = entries[i].term, .kind = kinds[entries[i].type],
-                             .tag = entries[i].type,
-                             .data = {entries[i].buf.base, entries[i].buf.len}};
-    save(self, (ww_save){.id = ++self->last_save, .first_index = self->last_index + 1,
-                         .entries = copy, .entry_count = count});
-    self->last_index += count;
-    request->cb = done;
-    call_later(&self->appends, (callback){.after_save = self->last_save, .appended = request});
-    return 0;
-}
-
-static int truncate_log(struct raft_io *io, raft_index first_index) {
-    server *self = io->impl;
-    self->last_index = first_index - 1;
-    save(self, (ww_save){.id = ++self->last_save, .first_index = first_index});
-    return 0;
 }
 
 /* ---- Network ---------------------------------------------------------------------------------- */
@@ -229,7 +114,7 @@ static void *start(ww_harness *harness, const ww_start *from) {
     self->io = (struct raft_io){
         .version = 1, .impl = self, .init = init, .load = load, .start = start_io,
         .set_term = set_term, .set_vote = set_vote, .append = append, .truncate = truncate_log,
-        .send = send, .time = now_ms, .random = random_between};
+        .snapshot_get = get_snapshot, .send = send, .time = now_ms, .random = random_between};
 
     raft_init(&self->raft, &self->io, &self->fsm, from->id, address_of(from->id));
     self->tracer = tracer_for(harness);
@@ -282,6 +167,9 @@ static void step(void *server_, const ww_event *event) {
             break;
         case WW_MESSAGE: receive(self, event); break;
         case WW_SAVED: self->saved = event->id; break;
+        case WW_SAVE_FAILED:
+            fail_open_saves(self, event->peer == 1 ? RAFT_NOSPACE : RAFT_IOERR);
+            break;
         case WW_PROPOSE: error = propose(self, event); break;
         case WW_TRANSFER_LEADERSHIP: error = transfer(self, event); break;
     }
@@ -338,13 +226,16 @@ static ww_entry bootstrap_entry(const ww_member *members, uint32_t count) {
 }
 
 const ww_raft *whitewater_raft(void) {
+    static const ww_option save_errors = {"save-errors", "off on"};
     static const ww_raft raft = {
         .struct_size = sizeof raft, .header_version = WW_HEADER_VERSION,
         .name = "libraft", .version = LIBRAFT_VERSION,
-        .supports = WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_TRANSFER | WW_ALWAYS_CHECK_QUORUM,
+        .supports = WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_TRANSFER | WW_ALWAYS_CHECK_QUORUM |
+                    WW_SUPPORTS_SAVE_ERRORS,
         .needs = WW_NEEDS_ORDERED_LINKS, /* its own transport is TCP */
         .start = start, .step = step, .status = status, .crash = crash,
-        .bootstrap_entry = bootstrap_entry};
+        .bootstrap_entry = bootstrap_entry,
+        .options = &save_errors, .option_count = 1, .save_errors_option = "save-errors"};
     raft_heap_set(&heap);
     return &raft;
 }
