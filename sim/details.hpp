@@ -32,6 +32,7 @@ enum class DetailKey : std::uint8_t {
     before,     // the CrashAt::IoAction before which a server crashes
     after,      // the CrashAt::IoAction after which a server crashes
     accepted,   // the fault hits only replies that accept (1) or reject (0); missing: any
+    in_files,   // the fault has a pattern of files, which only the event's text shows
     first_program_key = 32,
 };
 

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/base/printable.hpp"
+
 namespace whitewater::sim {
 
 namespace {
@@ -44,6 +46,17 @@ struct Printer {
 
 std::string to_text(const Fault& fault, const std::vector<std::string>& message_kinds) {
     return std::visit(Printer{message_kinds}, fault);
+}
+
+std::string damage_words(const Record& event, std::string_view path) {
+    const FileDamage::Kind kind{event.label};
+    const std::string file = printable(path);
+    if (kind == FileDamage::Kind::bit)
+        return fmt::format("bit {} of byte {} of '{}' flipped", event.b, event.a, file);
+    if (kind == FileDamage::Kind::end)
+        return fmt::format("'{}' lost its end, the bytes {} to {}", file, event.a,
+                           event.a + event.b - 1);
+    return fmt::format("the file '{}' vanished", file);
 }
 
 }  // namespace whitewater::sim

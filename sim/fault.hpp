@@ -68,6 +68,17 @@ struct LostDisks {
     }
 };
 
+// A damage to a program's own files that has happened.
+struct FileDamage {
+    enum class Kind : std::uint8_t { bit, end, file };  // traces store these numbers
+    NodeId node;
+    Time time;
+    std::string words;  // from damage_words()
+};
+
+// Describes an event file_damaged: "bit 3 of byte 812 of 'log' flipped".
+std::string damage_words(const Record& event, std::string_view path);
+
 // Returns the fault as a scenario step that names its nodes, such as "partition n1 n2 | n3".
 // `message_kinds` are the names of the message kinds, by number.
 std::string to_text(const Fault& fault, const std::vector<std::string>& message_kinds);
@@ -81,7 +92,7 @@ Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
                  const std::vector<std::string>& message_kinds = {});
 
 // Returns the fault of a fault_on or fault_off. Returns nullopt for other events, and for a fault
-// that this version doesn't know.
+// that this version doesn't know. The result lacks a pattern of files, and the size of a lost end.
 std::optional<Fault> fault_of(const Record& event, Details details);
 inline std::optional<Fault> fault_of(const Trace& trace, Seq seq) {
     return fault_of(trace.records[seq - 1], trace.details_of(seq));

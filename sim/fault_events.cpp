@@ -40,6 +40,10 @@ struct FaultToDetails {
     }
     void operator()(const DiskFails& fails) const {
         if (fails.nth != 0) list.add(nth, fails.nth);
+        if (!fails.files.is_empty()) list.add(in_files, true);
+    }
+    void operator()(const DiskRots& rot) const {
+        if (!rot.files.is_empty()) list.add(in_files, true);
     }
     void operator()(const MessageRule& rule) const {
         if (rule.nth != 0) list.add(nth, rule.nth);
@@ -130,6 +134,7 @@ std::optional<Fault> fault_of(const Record& event, Details details) {
 }
 
 std::string fault_as_step(const Trace& trace, Seq seq) {
+    if (trace.details_of(seq).find(in_files)) return std::string(trace.text_of(seq));
     const std::optional<Fault> fault = fault_of(trace, seq);
     for (const Schema::LabelList& list : trace.schema.labels)
         if (fault && list.name == "message") return to_text(*fault, list.words);

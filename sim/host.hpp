@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <deque>
 #include <memory>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -39,6 +40,13 @@ struct PendingCrash {
 struct DiskFault {
     std::uint64_t ordinal = 0;
     MachineFault fault;
+};
+
+// A DiskRots that waits until its machine is down.
+struct PendingDamage {
+    std::uint64_t ordinal = 0;
+    Seq on = 0;  // its fault_on event
+    DiskRots fault;
 };
 
 // Passes the calls of a process on to the world.
@@ -110,6 +118,10 @@ struct Host {
     std::uint64_t file_syncs = 0;
     bool is_repaired = false;  // since the latest error of its disk
     Seq stop = 0;              // the fault_on of a clean shutdown that is under way; 0: none
+    std::vector<PendingDamage> pending_damage;
+    std::uint64_t damage_count = 0;
+    std::string damage;  // the latest one that `files` has, in words; empty: none
+    std::string damage_in_backup;
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

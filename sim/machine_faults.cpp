@@ -13,7 +13,7 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     if (std::holds_alternative<Pause>(fault)) return host.is_up && !host.is_paused;
     if (std::holds_alternative<Resume>(fault)) return host.is_paused;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
-        return !rot_offsets(host, rot->area).empty();
+        return host.files ? can_damage(host, *rot) : !rot_offsets(host, rot->area).empty();
     if (const auto* mends = std::get_if<DiskMends>(&fault)) {
         if (mends->part == MachinePart::state_machine) return !host.apply_faults.empty();
         const bool may_still_halt = host.disk_error != 0 && !host.is_repaired;
@@ -63,6 +63,7 @@ struct World::State::MachineEffect {
     void apply(const DiskBackup&) const {
         host.disk.back_up();
         host.backup_of_files = durable_copy(host.files);
+        host.damage_in_backup = host.damage;
         host.backed_up = s.now;
     }
     void apply(const DiskRestore&) const {
@@ -70,7 +71,9 @@ struct World::State::MachineEffect {
         host.disk.restore();
         host.files = durable_copy(host.backup_of_files);
         host.restored = host.backed_up;
+        host.damage = host.damage_in_backup;
         s.lost_disks.remove(host.machine.id());
+        if (!host.damage.empty()) s.lost_disks.rotten.insert(host.machine.id());
     }
 
     void apply(const DiskFails& fails) const { host.disk_faults.push_back({ordinal, fails}); }
@@ -83,7 +86,12 @@ struct World::State::MachineEffect {
     void undo(const DiskSlow& slow) const { end_fault_of(slow.part); }
 
     void apply(const DiskRots& rot) const {
-        host.disk.rot(s.settings.rot_targets.at(rot.area).file, s.rot_offsets(host, rot.area));
+        if (!host.files) {
+            const std::uint8_t file = s.settings.rot_targets.at(rot.area).file;
+            return host.disk.rot(file, s.rot_offsets(host, rot.area));
+        }
+        host.pending_damage.push_back({ordinal, s.cause, rot});
+        if (!host.is_up) s.damage_files(host);
     }
 
     void apply(const DiskMends& mends) const {

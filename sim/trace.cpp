@@ -56,6 +56,11 @@ void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const
             return list.name == "call" || list.name == "fate";
         });
     }
+    if (used_labels_.lower_bound({Kind::file_damaged, 0}) ==
+        used_labels_.upper_bound({Kind::file_damaged, 255})) {
+        std::erase_if(schema.kinds, [](const auto& row) { return row.label == "damage"; });
+        std::erase_if(schema.labels, [](const auto& list) { return list.name == "damage"; });
+    }
     for (Schema::LabelList& list : schema.labels) {
         if (std::find(lists.begin(), lists.end(), list.name) == lists.end()) continue;
         std::vector<std::string> kept;
@@ -128,6 +133,7 @@ Schema simulator_schema() {
         {Kind::file_synced, "file_synced", "call", "", ""},
         {Kind::file_error, "file_error", "call", "offset", "bytes"},
         {Kind::file_lost, "file_lost", "call", "event", "fate"},
+        {Kind::file_damaged, "file_damaged", "damage", "offset", "amount"},
     };
     Schema::LabelList drops{"drop", {}};
     for (const auto cause : {DropCause::loss, DropCause::cut, DropCause::down, DropCause::rule})
@@ -145,6 +151,7 @@ Schema simulator_schema() {
                              {"create", "create_folder", "link", "unlink", "rename", "write",
                               "resize", "sync", "sync_data", "read"}});
     schema.labels.push_back({"fate", {"lost", "torn", "zeroed", "sync_failed", "posix"}});
+    schema.labels.push_back({"damage", {"bit", "end", "file"}});
     using enum DetailType;
     schema.details = {
         {DetailKey::nodes, "nodes", nodes},
@@ -161,6 +168,7 @@ Schema simulator_schema() {
         {DetailKey::before, "before", word, "io"},
         {DetailKey::after, "after", word, "io"},
         {DetailKey::accepted, "accepted", flag},
+        {DetailKey::in_files, "in_files", flag},
     };
     return schema;
 }

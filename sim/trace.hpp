@@ -46,6 +46,8 @@ enum class Kind : std::uint8_t {
     file_synced,  // its cause is the file_call of the sync
     file_error,   // like file_synced for a sync, and otherwise like file_call
     file_lost,    // a = the file_call, b = PowerLossEffect, text = path. Its cause is the crash
+    // node, label = FileDamage::Kind, a = offset, b = the bit or the lost bytes, text = path
+    file_damaged,
     first_program_kind = 64,
 };
 

@@ -62,6 +62,9 @@ struct RotTarget {
     std::function<std::vector<Range<std::uint64_t>>(ByteView, std::uint64_t)> offsets{};
 };
 
+// The patterns of a program's own files in which it detects a flipped bit. No list is empty.
+using CheckedFiles = std::map<DiskRots::Area, std::vector<std::string>>;
+
 struct WorldSettings {
     std::uint64_t seed = 1;
     NetworkSettings network;
@@ -69,6 +72,7 @@ struct WorldSettings {
     ClockSettings clock;
     std::vector<std::string> message_kinds;  // their names, for the text of faults
     std::map<DiskRots::Area, RotTarget> rot_targets{};
+    CheckedFiles checked_files{};
 };
 
 // The first start of a machine after a Wipe or a DiskRestore.
@@ -151,6 +155,12 @@ class World {
     // Returns true if the fault would change the machine now. For example, a crash doesn't change a
     // machine that is down.
     bool would_affect(NodeId id, const MachineFault& fault) const;
+    // Returns true if the fault costs a server its disk for good. Unlike ours, a program's own
+    // files have no second copy of the term and vote.
+    bool costs_disk(const MachineFault& fault) const;
+    // Says why the fault would damage none of the machine's own files, in case it doesn't. Returns
+    // "" if the machine has no such files.
+    std::string why_undamaged(NodeId id, const DiskRots& rot) const;
     // Injects a fault now and returns its ordinal. Skips the machines that it would not affect. If
     // `duration` is given, the fault is undone after that time: a crashed machine restarts, for
     // example.
@@ -171,6 +181,8 @@ class World {
     void heal_everything();
     const LostDisks& lost_disks() const;
     const std::vector<ForgetfulStart>& forgetful_starts() const;  // oldest first
+    const std::vector<FileDamage>& file_damage() const;           // oldest first
+    NodeSet damaged_machines() const;  // those whose own files have such damage now
     // Returns when the last sync or message that a fault has delayed is done, but at least now().
     Time delays_end() const;
 

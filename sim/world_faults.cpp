@@ -32,7 +32,7 @@ struct World::State::Injection {
             s.apply(on.fault, host, ordinal);
             changed.insert(host.machine.id());
         });
-        if (is_permanent(on.fault)) s.lost_disks.add(changed, on.fault);
+        if (s.world.costs_disk(on.fault)) s.lost_disks.add(changed, on.fault);
         is_active = !changed.is_empty() && (waits_for_io || course == lasts);
     }
     void operator()(const OnLinks& on) { impose(on); }
@@ -52,6 +52,8 @@ struct World::State::Injection {
     // Returns false if the fault leaves a clock as it is, or if no program runs that could read it.
     // In the second case, boot() counts the fault if it is still in force.
     static bool is_noticed(const Host& host, const MachineFault& fault) {
+        // damage_files() counts this fault, because it may have to wait for a crash.
+        if (host.files && std::holds_alternative<DiskRots>(fault)) return false;
         if (std::holds_alternative<ClockMends>(fault))
             return host.clock.is_frozen() || host.clock.drift() != Ratio{};
         const auto* drift = std::get_if<ClockDrift>(&fault);
@@ -66,7 +68,8 @@ std::uint64_t World::State::inject(Fault fault, std::optional<Duration> duration
     fired.push_back(0);
     const std::uint64_t ordinal = fired.size();
     // The event of a permanent fault tells readers of the trace which disks are lost.
-    if (auto* hit = std::get_if<OnMachines>(&fault); hit != nullptr && is_permanent(hit->fault)) {
+    auto* hit = std::get_if<OnMachines>(&fault);
+    if (hit != nullptr && world.costs_disk(hit->fault)) {
         hit->nodes = affected_by(*hit);
         if (hit->nodes.is_empty()) return ordinal;
     }
@@ -118,12 +121,29 @@ bool World::State::still_matters(const ActiveFault& fault, Time ended) const {
     }
     const auto* on = std::get_if<OnMachines>(&fault.fault);
     if (on == nullptr) return false;
-    if (is_permanent(on->fault)) return !(on->nodes & lost_disks.all()).is_empty();
+    if (world.costs_disk(on->fault)) return !(on->nodes & lost_disks.all()).is_empty();
     // A disk that has failed once keeps its machine down.
     for (const NodeId id : (on->nodes & machines))
         if (host(id).disk_error == fault.on)
             return row_of(fault.fault).course == FaultRow::Course::acts_once;
     return false;
+}
+
+bool World::costs_disk(const MachineFault& fault) const {
+    const bool rots_own_files =
+        std::holds_alternative<DiskRots>(fault) && !state_->settings.checked_files.empty();
+    return rots_own_files || is_permanent(fault);
+}
+
+const std::vector<FileDamage>& World::file_damage() const {
+    return state_->file_damage;
+}
+
+NodeSet World::damaged_machines() const {
+    NodeSet damaged;
+    for (const FileDamage& damage : state_->file_damage)
+        if (!state_->host(damage.node).damage.empty()) damaged.insert(damage.node);
+    return damaged;
 }
 
 std::vector<FaultInForce> World::faults_in_force() const {

@@ -45,6 +45,7 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
                 .a = loss.unsynced,
                 .b = loss.survived});
     if (host.files && is_power_loss(style)) lose_power(host, style);
+    if (!host.pending_damage.empty()) damage_files(host);
     host.stop = 0;
     host.is_up = false;
     host.is_paused = false;

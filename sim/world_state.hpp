@@ -194,11 +194,16 @@ struct World::State : Timeline {
 
     // -- A program's own files (disk/own_files.cpp) -----------------------------------------------
     void change_file(Host& host, const FileChange& change);
-    void use_fault(Host& host, FileError error);
+    void use_fault(Host& host, const FileChange& failed);
+    bool fail_file_sync(Host& host, FileNumber file);  // returns true if it fails
     void begin_file_sync(Host& host, const FileChange& change, Seq begun);
     void end_file_sync(Host& host, const RunningSync& sync);
     void lose_power(Host& host, CrashStyle style);
     static std::shared_ptr<OwnFiles> durable_copy(const std::shared_ptr<OwnFiles>& files);
+
+    // -- Damage to them (disk/damage.cpp). REQUIRES: the host has own files -----------------------
+    bool can_damage(const Host& host, const DiskRots& rot) const;
+    void damage_files(Host& host);
 
     template <class Action>
     void for_each_host(NodeSet nodes, Action action) {
@@ -228,6 +233,7 @@ struct World::State : Timeline {
     std::map<std::uint64_t, std::pair<ActiveFault, Time>> aftermath;
     LostDisks lost_disks;
     std::vector<ForgetfulStart> forgetful_starts;
+    std::vector<FileDamage> file_damage;
     Time delays_end;
     Seq sending_of_delivery = 0;
     Seq first_posix_loss = 0;

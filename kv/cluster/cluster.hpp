@@ -149,6 +149,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // state and have applied everything. An idle leader only has to pass on its log, and what it
     // has applied.
     bool is_converged() const;
+    bool is_converged_except(NodeSet excused) const;
     // Returns true if some server has asked for pre-votes.
     bool has_seen_pre_vote() const { return has_seen_pre_vote_; }
 

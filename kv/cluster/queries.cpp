@@ -84,6 +84,10 @@ NodeSet Cluster::converging_members() const {
 // and has applied all of that log. Less is required if we can't see the logs, or if the leader has
 // appended nothing in its term, because it then can't commit the entries that it inherited.
 bool Cluster::is_converged() const {
+    return is_converged_except({});
+}
+
+bool Cluster::is_converged_except(NodeSet excused) const {
     const bool is_idle = has_idle_leader();
     const std::optional<NodeId> leading = lasting_leader();
     if (!leading) return false;
@@ -98,7 +102,7 @@ bool Cluster::is_converged() const {
         return member.last == leader_view.last && member.applied == member.last &&
                member.hash == leader_view.hash;
     };
-    for (const NodeId id : converging_members()) {
+    for (const NodeId id : converging_members() - excused) {
         if (view(id).term != leader_view.term || !has_caught_up(view(id))) return false;
         if (id != *leading && is_leader(id)) return false;
     }
@@ -106,7 +110,8 @@ bool Cluster::is_converged() const {
 }
 
 void Cluster::check_converged() {
-    safety_.converged(running_members(), world_.now(), emitter_.emit_converged());
+    const NodeSet compared = running_members() - world_.damaged_machines();
+    safety_.converged(compared, world_.now(), emitter_.emit_converged());
     report_new_violations();
 }
 

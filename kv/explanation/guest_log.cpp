@@ -22,6 +22,7 @@ constexpr std::size_t max_lines = 8;
 // message, a value, or a configuration.
 bool may_have_lines(const Record& event) {
     if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
+    if (event.kind == sim::Kind::file_damaged) return false;
     if (event.kind == sim::Kind::file_error) return is_file_sync(event);
     return is_node(event.node) && event.kind != sim::Kind::send &&
            !has_kind(event, TraceKind::observed) &&

@@ -212,6 +212,11 @@ bool Adapter::detects_rot(const std::vector<std::string>& values) const {
            is_switched_on(raft_.rot_option, values);
 }
 
+std::vector<std::string> Adapter::checked_files(DiskRots::Area area) const {
+    if (area == DiskRots::Area::log) return words_in(raft_.checked_log);
+    return words_in(area == DiskRots::Area::meta ? raft_.checked_meta : raft_.checked_snapshot);
+}
+
 bool Adapter::gets_save_errors(const std::vector<std::string>& values) const {
     return supports(WW_SUPPORTS_SAVE_ERRORS) && !has_files(values) &&
            is_switched_on(raft_.save_errors_option, values);

@@ -11,6 +11,7 @@
 #include "raft/judge/traits.hpp"
 #include "raft/types.hpp"
 #include "sim/base/bytes.hpp"
+#include "sim/base/fault.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -60,6 +61,8 @@ class Adapter {
     // These return true if its checked files can rot, and if it wants WW_SAVE_FAILED.
     bool detects_rot(const std::vector<std::string>& values) const;
     bool gets_save_errors(const std::vector<std::string>& values) const;
+    // Returns the patterns of the files in which its store detects a flipped bit.
+    std::vector<std::string> checked_files(DiskRots::Area area) const;
     Traits traits() const {
         return {.resumes_term = supports(WW_RESUMES_TERM),
                 .has_paired_terms = supports(WW_PAIRED_TERMS),

@@ -257,6 +257,9 @@ void Guest::call_step(const Event& event) {
     out.data = {event.data.data(), event.data.size()};
     out.apply_delay_us = told_apply_delay_us();
     out.disk_faults = store_->disk_faults();
+    const std::span<const ww_file_fault> file_faults = store_->file_faults();
+    out.file_faults = file_faults.data();
+    out.file_fault_count = file_faults.size();
     ww_request request;
     if (event.kind == WW_REQUEST) out.request = &(request = request_in(event.data));
     const bool is_message = event.kind == WW_MESSAGE || event.kind == WW_STREAM_WRITE;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <deque>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -51,6 +52,8 @@ class SaveStore {
     virtual bool is_recovering() const { return false; }
     // Returns the flags for ww_event.disk_faults.
     virtual std::uint32_t disk_faults() const { return 0; }
+    // Returns the list for ww_event.file_faults, which is valid until the next call.
+    virtual std::span<const ww_file_fault> file_faults() { return {}; }
     // Returns the write that a message waits for if it follows the save with this ID.
     virtual Token write_token_of(std::uint64_t /*save_id*/) const { return {}; }
 

@@ -261,6 +261,10 @@ constexpr JudgeRow all[] = {
     {"halt", after_disk_error, exempt, "a server may halt after an error of its disk",
      "OwnStore.MayHaltOnlyAfterAnErrorOfItsDisk", "halted.disk_error"},
 
+    // A bit flips in n2's log, and its store finds the wrong checksum at the next start.
+    {"halt", after_damage, exempt, "a server with damaged files may refuse to run",
+     "FileDamage.AServerMayRefuseToStart", "halted.damage"},
+
     // With `disk posix on`, n1 creates `log`, syncs it but not its folder, and loses its name.
     {"", after_posix_loss, advice, "it follows a loss that POSIX allows, but neither ext4 nor XFS",
      "OwnStore.GetsOnlyAdviceForWhatOnlyPosixLoses"},

@@ -83,8 +83,9 @@ enum class FindingFact : std::uint8_t {
     had_the_votes,          // a majority has voted for the sender, and no status showed a winner
     replies_left_earlier,   // a quorum's messages arrived after the read, but were sent before it
     chosen_as_learner,      // its leader has handed over to it, and knew that it is a learner
+    after_damage,           // a fault has damaged the server's own files
 };
-static_assert(static_cast<int>(FindingFact::chosen_as_learner) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(FindingFact::after_damage) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -43,9 +43,10 @@ enum class Feature {
     sessions,
     visible_log,
     two_voters,
-    files,       // its own storage code runs on the simulated disk
-    rot,         // the harness keeps its log, and can flip a bit there
-    cold_start,  // the steps begin before the servers have heard of each other
+    files,        // its own storage code runs on the simulated disk
+    rot,          // the harness keeps its log, or its store detects a flipped bit
+    cold_start,   // the steps begin before the servers have heard of each other
+    file_faults,  // its adapter can let the calls of some files fail
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -102,6 +103,8 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::files, "files", "this Raft runs without files of its own"},
     {Feature::rot, "rot", "this Raft keeps its own files, in which no bit can be flipped"},
     {Feature::cold_start, "cold-start", "this Raft forms its cluster before the first step"},
+    {Feature::file_faults, "file-faults",
+     "this Raft doesn't declare that it can fail the calls of single files"},
 };
 // clang-format on
 

@@ -60,7 +60,15 @@ struct RowFinder {
   private:
     void add_fault(const MachineFault& fault) {
         add(row_of(fault).label);
-        if (fault == MachineFault(DiskRots{DiskRots::Area::snapshot})) add("stored snapshot");
+        if (const auto* rot = std::get_if<DiskRots>(&fault)) {
+            if (rot->area == DiskRots::Area::snapshot) add("stored snapshot");
+            if (rot->flips_a_bit() && !rot->files.is_empty()) add("in some files");
+        }
+        const auto* fails = std::get_if<DiskFails>(&fault);
+        if (fails != nullptr && !fails->files.is_empty()) {
+            add("in some files");
+            add("errors of some files");
+        }
         const auto* crash = std::get_if<Crash>(&fault);
         if (crash == nullptr || !crash->at) return;
         if (crash->at->action == CrashAt::IoAction::rename) add("at a rename");

@@ -61,6 +61,10 @@ inline constexpr auto step_rows = [] {
         {"log_rots", rot, wipe_instead},
         {"snapshot_rots", rot, wipe_instead},
         {"stored snapshot", snapshots, "write 'rots log' instead"},
+        {"end_lost", files, wipe_instead},
+        {"file_missing", files, wipe_instead},
+        {"in some files", files, "leave out 'in' and the pattern"},
+        {"errors of some files", file_faults, "leave out 'in' and the pattern"},
 
         // Requests
         {"elect", visible_log, "write 'await leader as NAME within 5s', and use that name"},

@@ -163,7 +163,7 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 constexpr auto free_words = std::to_array<std::string_view>(
     {"elect", "repeat", "damage", "backup", "restore", "garbling", "read_index", "read_index_reply",
      "apply", "kill", "rename", "read", "do", "answer", "pre_vote", "pre_vote_reply", "other",
-     "voter"});
+     "voter", "loses"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -55,6 +55,7 @@ constexpr Declaration declarations[] = {
     {Feature::follower_reads, &ww_raft::supports, WW_SUPPORTS_FOLLOWER_READS},
     {Feature::sessions, &ww_raft::supports, 0, WW_OWN_STATE},
     {Feature::visible_log, &ww_raft::supports, 0, WW_HIDDEN_LOG},
+    {Feature::file_faults, &ww_raft::supports, WW_SUPPORTS_FILE_FAULTS},
     {Feature::cold_start, &ww_raft::supports, 0, WW_FORMS_CLUSTER},
 };
 
@@ -82,8 +83,9 @@ std::string reason_for_lacking(Feature feature, const raft::guest::Adapter& adap
         return "this is a whole server, whose hidden log doesn't show when a wiped server may "
                "return";
     std::string reason(row_of(feature).if_lacking);
-    if (feature == Feature::files && raft.files_option != nullptr)
-        reason += ", unless you set its option '" + std::string(raft.files_option) + "'";
+    const char* option = feature == Feature::files ? raft.files_option : nullptr;
+    if (feature == Feature::rot) option = raft.rot_option;
+    if (option != nullptr) reason += ", unless you set its option '" + std::string(option) + "'";
     return reason;
 }
 
@@ -93,7 +95,7 @@ bool GuestRaft::has(Feature feature) const {
     const ww_raft& raft = adapter_.functions();
     if (feature == Feature::majorities) return raft.quorum_count == 0;
     if (feature == Feature::files) return adapter_.has_files({});
-    if (feature == Feature::rot) return !adapter_.has_files({});
+    if (feature == Feature::rot) return !adapter_.has_files({}) || adapter_.detects_rot({});
     // Version 1 of the header can't say WW_NEEDS_NEW_IDS. Its adapters were written for a harness
     // that added a removed server again only with its disk: `wipe n1`, `remove n1`, and `add n1`
     // wasn't applicable. etcd's raft panics in that scenario, and rightly so.
@@ -108,11 +110,29 @@ bool GuestRaft::has(Feature feature) const {
     return false;  // no adapter can declare it
 }
 
-bool GuestRaft::has_files(const Setup& setup) const {
+// Returns the value of each option of the adapter.
+std::vector<std::string> GuestRaft::values_in(const Setup& setup) const {
     std::vector<std::string> chosen;
     for (const auto& [name, value] : setup.options)
         chosen.push_back(fmt::format("{}={}", name, value));
-    return adapter_.has_files(option_values(adapter_.options(), chosen));
+    return option_values(adapter_.options(), chosen);
+}
+
+bool GuestRaft::has_files(const Setup& setup) const {
+    return adapter_.has_files(values_in(setup));
+}
+
+sim::CheckedFiles GuestRaft::checked_files() const {
+    using enum DiskRots::Area;
+    sim::CheckedFiles checked;
+    for (const DiskRots::Area area : {log, meta, snapshot})
+        if (std::vector<std::string> patterns = adapter_.checked_files(area); !patterns.empty())
+            checked[area] = std::move(patterns);
+    return checked;
+}
+
+sim::CheckedFiles GuestRaft::rotting_files(const Setup& setup) const {
+    return adapter_.detects_rot(values_in(setup)) ? checked_files() : sim::CheckedFiles();
 }
 
 std::set<Feature> GuestRaft::unsupported_features() const {
@@ -126,7 +146,8 @@ std::set<Feature> GuestRaft::unsupported_features(const Setup& setup) const {
     std::set<Feature> missing = unsupported_features();
     if (has_files(setup)) {
         missing.erase(Feature::files);
-        missing.insert(Feature::rot);
+        missing.erase(Feature::rot);
+        if (!adapter_.detects_rot(values_in(setup))) missing.insert(Feature::rot);
     }
     return missing;
 }

@@ -28,6 +28,10 @@ class GuestRaft {
     bool has(Feature feature) const;
     // Returns true if its own storage code runs with the options of this setup.
     bool has_files(const Setup& setup) const;
+    // Returns the files that it declares as checked, whether or not an option lets them rot.
+    sim::CheckedFiles checked_files() const;
+    // Returns those that can rot with the options of this setup.
+    sim::CheckedFiles rotting_files(const Setup& setup) const;
     std::set<Feature> unsupported_features() const;
     // Returns the features that it lacks with the options of this setup.
     std::set<Feature> unsupported_features(const Setup& setup) const;
@@ -49,6 +53,7 @@ class GuestRaft {
     std::set<std::string> adapt(Scenario& scenario) const;
 
   private:
+    std::vector<std::string> values_in(const Setup& setup) const;
     std::set<std::string> lengthen_timeouts(Scenario& scenario) const;
 
     raft::guest::Adapter adapter_;

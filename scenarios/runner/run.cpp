@@ -74,7 +74,10 @@ class Run {
         settings.consensus = fitted_.with_timeouts(
             is_ours() ? options_.consensus : features_.watching(options_.consensus));
         settings.can_replace = is_ours();
-        if (options_.guest != nullptr) settings.quorums = options_.guest->quorums();
+        if (options_.guest != nullptr) {
+            settings.quorums = options_.guest->quorums();
+            settings.world.checked_files = options_.guest->rotting_files(scenario_.setup);
+        }
         judge_.configure_checkers(settings);
         settings.raft.is_recorded = options_.trace != nullptr;
         settings.trace = options_.recording;

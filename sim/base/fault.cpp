@@ -43,6 +43,9 @@ MessageRule without_amounts(const MessageRule& rule) {
 DiskFails without_amounts(const DiskFails& fails) {
     return {fails.operation, fails.extent};
 }
+DiskRots without_amounts(const DiskRots& rot) {
+    return {rot.area};
+}
 
 template <class Variant>
 const FaultRow& find_row(const Variant& fault) {
@@ -65,7 +68,13 @@ std::string amount_of(const ClockStep& step) {
     return (step.by.min < Duration{} ? "" : "+") + to_text(step.by);
 }
 std::string amount_of(const DiskFails& fails) {
-    return fails.nth == 0 ? "" : fmt::format("#{}", fails.nth);
+    std::string text = fails.nth == 0 ? "" : fmt::format("#{}", fails.nth);
+    if (!fails.files.is_empty()) text += (text.empty() ? "in " : " in ") + fails.files.in_quotes();
+    return text;
+}
+std::string amount_of(const DiskRots& rot) {
+    if (rot.flips_a_bit()) return rot.files.is_empty() ? "" : "in " + rot.files.in_quotes();
+    return rot.files.in_quotes() + (rot.bytes == 0 ? "" : fmt::format(" by {}", rot.bytes));
 }
 std::string amount_of(const Crash& crash) {
     std::string text = crash.style && is_power_loss(*crash.style) ? name_of(*crash.style) : "";

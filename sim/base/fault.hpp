@@ -17,6 +17,7 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/base/disk/file_pattern.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
@@ -92,13 +93,14 @@ struct DiskRestore {
     friend bool operator==(const DiskRestore&, const DiskRestore&) = default;
 };
 
-// "disk A fails sync [once]".
+// "disk A fails sync [once] [in "PATTERN"]".
 struct DiskFails {
     enum class Operation : std::uint8_t { sync, write, read };
     enum class Extent : std::uint8_t { every_time, once };
     Operation operation = Operation::sync;
     Extent extent = Extent::every_time;
     std::uint64_t nth = 0;  // "fails read once #3": two reads succeed first; 0: none does
+    FilePattern files{};    // empty: the whole disk
     friend bool operator==(const DiskFails&, const DiskFails&) = default;
 };
 
@@ -119,10 +121,17 @@ struct DiskSlow {
     friend bool operator==(const DiskSlow&, const DiskSlow&) = default;
 };
 
-// "disk A rots log": a stored bit flips.
+// "disk A rots log [in "PATTERN"]": a stored bit flips.
+// "disk A loses end of "PATTERN" [by 10]", or "disk A loses file "PATTERN"".
+//
+// A program's own files are damaged only while it is down, so the fault may have to wait for that.
 struct DiskRots {
-    enum class Area : std::uint8_t { log, meta, snapshot };
+    enum class Area : std::uint8_t { log, meta, snapshot, end, file };
     Area area = Area::log;
+    FilePattern files{};      // empty: all files of the area
+    std::uint64_t bytes = 0;  // the size of a lost end; 0: it is drawn
+
+    bool flips_a_bit() const { return area < Area::end; }
     friend bool operator==(const DiskRots&, const DiskRots&) = default;
 };
 
@@ -159,8 +168,8 @@ using MachineFault = std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails
                                   DiskSlow, DiskRots, DiskMends, ClockStep, ClockDrift, ClockFreeze,
                                   ClockMends, DiskBackup, DiskRestore>;
 
-// Returns true if the fault costs a server its disk for good: a wipe, or rot in its log or
-// snapshot. The file `meta` has a second copy of everything.
+// Returns true if the fault costs any server its disk for good: a wipe, or damage outside of
+// `meta`. That file of ours has a second copy of everything. See also World::costs_disk().
 bool is_permanent(const MachineFault& fault);
 
 // -- Faults of links -- They last until they are healed.
@@ -330,6 +339,8 @@ inline constexpr auto fault_rows = [] {
         {"stop", Crash{CrashStyle::stopped}, "stop", "", is_manual},
         {"read_fails", DiskFails{read}, "disk", "fails read", awaits_io, no_read},
         {"read_fails_once", DiskFails{read, once}, "disk", "fails read once", acts_once, no_read},
+        {"end_lost", DiskRots{end}, "disk", "loses end of", loses_disk, "it met no such file"},
+        {"file_missing", DiskRots{file}, "disk", "loses file", loses_disk, "it met no such file"},
     });
     // clang-format on
 }();

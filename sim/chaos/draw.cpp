@@ -80,7 +80,7 @@ std::vector<Fault> ChaosDraw::draw_faults(const ChaosOnMachines& chaos) const {
     draw_amounts(on.fault, key);
     for (const NodeId id : draw_nodes(chaos.victims))
         if (world.would_affect(id, on.fault)) on.nodes.insert(id);
-    if (is_permanent(on.fault)) on.nodes = expendable(on);
+    if (world.costs_disk(on.fault)) on.nodes = expendable(on);
     if (on.nodes.is_empty()) return {};
     return {on};
 }

@@ -27,11 +27,12 @@ bool SimulatedMachine::is_disk_full() const {
 }
 
 bool World::State::fail(Host& host, DiskFails::Operation operation) {
-    const auto found = std::find_if(host.disk_faults.begin(), host.disk_faults.end(),
-                                    [operation](const DiskFault& each) {
-                                        const auto* fails = std::get_if<DiskFails>(&each.fault);
-                                        return fails != nullptr && fails->operation == operation;
-                                    });
+    const auto hits_whole_disk = [operation](const DiskFault& active) {
+        const auto* fails = std::get_if<DiskFails>(&active.fault);
+        return fails != nullptr && fails->operation == operation && fails->files.is_empty();
+    };
+    const auto found =
+        std::find_if(host.disk_faults.begin(), host.disk_faults.end(), hits_whole_disk);
     if (found == host.disk_faults.end()) return false;
     use_fault(host, found);
     return true;
@@ -99,12 +100,14 @@ std::vector<Range<std::uint64_t>> World::State::rot_offsets(const Host& host,
 
 // No earlier fault may restart the machine when it ends.
 void World::State::wipe(Host& host) {
+    host.pending_damage.clear();
     if (host.is_up) crash(host, CrashStyle::losing, 0);
     end_effect(host.crashed_by, host.machine.id());
     host.awaits_repair = false;
     mend_disk(host);
     host.disk.wipe();
     host.files.reset();
+    host.damage.clear();
     host.restored.reset();
 }
 

@@ -25,6 +25,37 @@ std::string paths_of(const FileChange& change, const FileTree& files) {
     return change.is_of_name() ? files.path_of(change.name) : files.path_of(change.file);
 }
 
+// Returns true if the fault has a pattern, and that matches a name of the file.
+bool names_file(const DiskFault& active, FileNumber number, const FileTree& files) {
+    const auto* fails = std::get_if<DiskFails>(&active.fault);
+    const FileTree::File* file = files.find(number);
+    if (fails == nullptr || fails->files.is_empty() || file == nullptr) return false;
+    if (number == root_folder) return matches_pattern(".", fails->files.c_str());
+    return std::any_of(file->links.begin(), file->links.end(), [&](const FileName& link) {
+        return matches_pattern(files.path_of(link), fails->files.c_str());
+    });
+}
+
+bool is_of_whole_disk(const DiskFault& active) {
+    const auto* fails = std::get_if<DiskFails>(&active.fault);
+    return fails == nullptr || fails->files.is_empty();
+}
+
+// Returns the fault that lets a call on this file fail with one of the `errors`, or the end of the
+// list. As whitewater.h says, a fault of the whole disk comes first.
+std::vector<DiskFault>::iterator fault_for(Host& host, FileNumber file,
+                                           std::initializer_list<FileError> errors) {
+    auto found = host.disk_faults.end();
+    for (auto active = host.disk_faults.begin(); active != host.disk_faults.end(); ++active) {
+        if (std::count(errors.begin(), errors.end(), file_error_of(active->fault)) == 0) continue;
+        if (is_of_whole_disk(*active)) return active;
+        if (found == host.disk_faults.end() &&
+            names_file(*active, file, host.files->record.files()))
+            found = active;
+    }
+    return found;
+}
+
 }  // namespace
 
 // Returns the machine's files, which the first call creates, and its active disk faults as bits.
@@ -37,15 +68,19 @@ OwnDisk SimulatedMachine::own_disk() {
         host.files = std::make_shared<OwnFiles>(
             OwnFiles{FileSystemRecord(state.settings.disk.is_posix ? posix : journal)});
     }
-    OwnDisk disk{&host.files->record.files(), 0, &host.files->memo};
+    OwnDisk disk{&host.files->record.files(), 0, &host.files->memo, {}, host.damage};
     for (const DiskFault& active : host.disk_faults) {
-        const auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
+        auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         constexpr unsigned shift_of_read_count = 16;  // see OwnDisk::errors
-        // If several faults wait for their n-th read, only the first one sets the count.
-        if (fails != nullptr && fails->nth > 1 && (disk.errors & error) == 0)
-            disk.errors |= static_cast<std::uint32_t>(fails->nth - 1) << shift_of_read_count;
-        disk.errors |= error;
+        // If several faults of the whole disk wait for their n-th read, the first sets the count.
+        if (is_of_whole_disk(active) && (disk.errors & error) != 0) continue;
+        if (fails != nullptr && fails->nth > 1)
+            error |= static_cast<std::uint32_t>(fails->nth - 1) << shift_of_read_count;
+        if (is_of_whole_disk(active))
+            disk.errors |= error;
+        else
+            disk.file_faults.push_back({fails->files, error});
     }
     return disk;
 }
@@ -65,19 +100,26 @@ void World::State::change_file(Host& host, const FileChange& change) {
                 .a = change.offset,
                 .b = change.data.size()},
                {}, words);
-    if (has_error) use_fault(host, change.error);
+    if (has_error) use_fault(host, change);
     if (change.is_sync()) return begin_file_sync(host, change, event);
-    if (!has_error) files.change(change, event, now, words);
+    if (has_error) return;
+    if (!settings.checked_files.empty()) host.files->history.change(change, event, files.files());
+    files.change(change, event, now, words);
 }
 
 // Notes that a fault has made a file call fail. A server's code runs ahead of its blocking syncs in
 // simulated time, so the fault may have ended before we learn of the call.
-void World::State::use_fault(Host& host, FileError error) {
-    const auto fault = std::find_if(
-        host.disk_faults.begin(), host.disk_faults.end(),
-        [error](const DiskFault& active) { return file_error_of(active.fault) == error; });
+void World::State::use_fault(Host& host, const FileChange& failed) {
+    const auto fault = fault_for(host, failed.file, {failed.error});
     if (fault != host.disk_faults.end()) return use_fault(host, fault);
     if (host.disk_error == 0) host.disk_error = recorder.last();
+}
+
+bool World::State::fail_file_sync(Host& host, FileNumber file) {
+    const auto fault = fault_for(host, file, {FileError::syncs, FileError::one_sync});
+    if (fault == host.disk_faults.end()) return false;
+    use_fault(host, fault);
+    return true;
 }
 
 // Draws how long a sync takes, and queues the event that ends it. Until then, a power loss can
@@ -107,16 +149,19 @@ void World::State::end_file_sync(Host& host, const RunningSync& sync) {
     // A sync without a ticket has nobody who waits for its result. It fails only if the adapter has
     // already reported an error.
     const bool has_failed = sync.own.error != FileError::none ||
-                            (sync.ticket != 0 && fail(host, DiskFails::Operation::sync));
+                            (sync.ticket != 0 && fail_file_sync(host, sync.own.file));
     const FileSystemRecord::Sync covered{sync.own.kind, sync.own.file, sync.begun};
-    if (has_failed)
-        host.files->record.fail_sync(covered);
-    else
-        host.files->record.end_sync(covered);
     cause = record({.kind = has_failed ? Kind::file_error : Kind::file_synced,
                     .label = static_cast<std::uint8_t>(sync.own.kind),
                     .node = host.machine.id()},
                    {}, "");
+    if (has_failed) {
+        host.files->record.fail_sync(covered);
+        host.files->history.fail_sync(covered.file, covered.begun);
+    } else {
+        host.files->record.end_sync(covered);
+        host.files->history.end_sync(covered.file, {covered.begun, cause});
+    }
     const InCall call(running, host);
     host.process->synced(0, sync.ticket, has_failed ? SyncResult::failed : SyncResult::durable);
 }
@@ -124,6 +169,7 @@ void World::State::end_file_sync(Host& host, const RunningSync& sync) {
 void World::State::lose_power(Host& host, CrashStyle style) {
     const NodeId id = host.machine.id();
     const Key key = Key(settings.seed).with("power loss").with(id.value).with(host.incarnation);
+    host.files->history.lose_power();
     for (const auto& loss : host.files->record.lose_power({key, style, settings.disk.sector})) {
         const Seq event = record({.kind = Kind::file_lost,
                                   .label = static_cast<std::uint8_t>(loss.kind),
@@ -140,6 +186,7 @@ std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFi
     if (!files) return nullptr;
     auto copy = std::make_shared<OwnFiles>(*files);
     copy->record.lose_power({Key(0), CrashStyle::losing});
+    copy->history.lose_power();
     return copy;
 }
 

@@ -164,7 +164,8 @@ Seq last_destructive_fault(const TraceIndex& trace, NodeId server, Seq end) {
         if (trace.event(seq).kind != Kind::fault_on) continue;
         const std::string_view fault = sim::row_of(trace.event(seq)).label;
         const bool destroys = fault == "log_rots" || fault == "sync_fails" ||
-                              fault == "sync_fails_once" || fault == "wipe" || fault == "restore";
+                              fault == "sync_fails_once" || fault == "wipe" || fault == "restore" ||
+                              fault == "end_lost" || fault == "file_missing";
         if (destroys && trace.details(seq).nodes(sim::DetailKey::nodes).contains(server))
             return seq;
     }

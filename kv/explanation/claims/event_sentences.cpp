@@ -155,6 +155,8 @@ const char* meaning_of(const FaultRow& fault) {
         {"meta_rots", "A bit flipped in one stored copy of the term and vote"},
         {"log_rots", "A bit flipped in a durable record of the log"},
         {"snapshot_rots", "A bit flipped in the stored snapshot"},
+        {"end_lost", "A file lost its end"},
+        {"file_missing", "A file vanished"},
         {"clock_step", "The clock jumped"},
         {"clock_drift", "The clock now ran at another rate than the others"},
         {"clock_freezes", "The clock stopped, so no timer fired"},

@@ -13,6 +13,7 @@
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/files/file_words.hpp"
 #include "sim/base/printable.hpp"
+#include "sim/fault.hpp"
 
 namespace whitewater::kv {
 
@@ -54,6 +55,7 @@ class FileHistory {
         show(error_, /*before=*/3, /*after=*/3);
         show(truncation_, /*before=*/0, /*after=*/1);
         if (crash_ == 0 && error_ == 0) show(last_event, /*before=*/8, /*after=*/0);
+        show(damage_, /*before=*/0, /*after=*/1);
         show(earlier_loss_, /*before=*/0, /*after=*/1);
         // If no loss got a sentence, at least the first lost call gets its row.
         if (!lost_.empty() && story.losses.empty())
@@ -81,6 +83,7 @@ class FileHistory {
         has_saves_ |= event.kind == Kind::sync_begun;
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
+        if (event.kind == Kind::file_damaged) damage_ = event.seq;
         // The call only begins a sync. A later event, whose cause is that call, says how it ended.
         if (event.kind == Kind::file_call && is_file_sync(event))
             loss_words_[event.seq] = "unfinished";
@@ -147,6 +150,9 @@ class FileHistory {
         // If we can't see the log, the trace has no reports of finished saves. An applied entry
         // then shows that the store works.
         if (has_kind(event, TraceKind::applied) && event.term == 0) note_successful_save(event.seq);
+        if (event.kind == Kind::file_damaged)
+            rows_.push_back(
+                {event.seq, "was damaged: " + sim::damage_words(event, trace_.text_of(event.seq))});
         const bool is_restart = event.kind == Kind::boot && event.a > 1;  // `a` counts the starts
         if (is_restart) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;
@@ -288,6 +294,7 @@ class FileHistory {
     Seq removal_ = 0;
     Seq earlier_loss_ = 0;  // a call that an earlier crash lost
     Seq error_ = 0;
+    Seq damage_ = 0;
 };
 
 }  // namespace

@@ -23,7 +23,9 @@ OwnStore::OwnStore(Context& context, Applier& applier,
                    std::shared_ptr<Folder> (*make_folder)(const sim::FileTree&))
     : SaveStore(context, applier),
       memory_(memory_in(context.machine->own_disk())),
-      has_recovered_(context.hides_log()) {
+      damage_(context.machine->own_disk().damage),
+      has_recovered_(context.hides_log()),
+      had_disk_error_(!damage_.empty()) {
     if (const std::string path = memory_.folder ? memory_.folder->first_difference() : "";
         !path.empty()) {
         context.fail(
@@ -39,6 +41,9 @@ OwnStore::OwnStore(Context& context, Applier& applier,
 
 void OwnStore::describe(ww_start& start) {
     memory_.folder->describe(start);
+    const std::span<const ww_file_fault> faults = file_faults();
+    start.file_faults = faults.data();
+    start.file_fault_count = faults.size();
     const std::optional<ww_entry> first = context().adapter.first_entry(context().first_members);
     if (!first) return;
     context().reporter.set_bootstrapped({1});
@@ -47,6 +52,20 @@ void OwnStore::describe(ww_start& start) {
     start.term = first_entry_.term;
     start.entries = &first_entry_;
     start.entry_count = 1;
+}
+
+std::uint32_t OwnStore::disk_faults() const {
+    const std::uint32_t errors = context().machine->own_disk().errors;
+    return damage_.empty() ? errors : errors | WW_DISK_IS_DAMAGED;
+}
+
+std::span<const ww_file_fault> OwnStore::file_faults() {
+    file_faults_ = context().machine->own_disk().file_faults;
+    listed_faults_.clear();
+    listed_faults_.reserve(file_faults_.size());
+    for (const FileFault& fault : file_faults_)
+        listed_faults_.push_back({fault.files.c_str(), fault.errors});
+    return listed_faults_;
 }
 
 void OwnStore::save(const ww_save& change) {
@@ -126,6 +145,7 @@ SaveStore::Wakeup OwnStore::synced(const Synced& sync) {
 // it does without files.
 void OwnStore::recovered(const ww_save& found) {
     CHECK(!has_recovered_, "it was called before in this start");
+    if (!damage_.empty()) memory_.promises.allow_older_snapshot(found);
     if (const auto broken = memory_.promises.check(found)) {
         context().fail("storage", broken->variant,
                        "after the restart, its store " + broken->sentence);
@@ -157,8 +177,9 @@ void OwnStore::fail_with(const char* kind, const std::string& error, const std::
     context().failure->relation = error;
 }
 
-// Handles a server that stops on purpose. After an error of its disk, that is correct, so only its
-// process ends, and it stays a member. With a disk that works, the run fails.
+// Handles a server that stops on purpose. After an error of its disk or damage to its files, that
+// is correct, so only its process ends, and it stays a member. With a disk that works, the run
+// fails.
 void OwnStore::halt(const std::string& reason) {
     // A guest whose log we can't see is a complete server program. It may halt for any reason, so
     // we don't blame its store.
@@ -171,9 +192,12 @@ void OwnStore::halt(const std::string& reason) {
                          "its store can't be opened, although its disk works");
     context().note("it halts: " + reason);
     context().call.leaves = context().stays_member = true;
-    defer(SavingStage::other, {}, [this, reason] {
-        context().effects->notices.push_back({Notice::Kind::halt, reason});
-    });
+    Notice notice{Notice::Kind::halt, reason};
+    if (!damage_.empty())
+        notice = {Notice::Kind::halt_after_damage,
+                  fmt::format("the halt of {} with '{}' after {}", name_of(context().settings.self),
+                              reason, damage_)};
+    defer(SavingStage::other, {}, [this, notice] { context().effects->notices.push_back(notice); });
 }
 
 // Counts a failed append. A single one may follow from a disk error, or from a race that the
@@ -183,7 +207,7 @@ void OwnStore::count_refusal(const std::string& error) {
     constexpr int fewest = 4;
     if (refusals_.count++ == 0) refusals_.since_us = context().clock.now_us;
     const Duration lasting = microseconds(context().clock.now_us - refusals_.since_us);
-    if (disk_faults() != 0 || context().stays_member) refusals_ = {};
+    if (disk_faults() != 0 || !file_faults_.empty() || context().stays_member) refusals_ = {};
     if (refusals_.count < fewest || lasting < context().settings.election_max * 2) return;
     fail_with(
         had_disk_error_ ? "stuck after error" : "refuses writes", error,

@@ -37,7 +37,8 @@ class OwnStore final : public SaveStore {
     bool is_blocked() const override { return awaits_sync_; }
     bool is_writing() const override { return !open_.empty() || open_syncs_ > 0; }
     bool is_recovering() const override { return !has_recovered_; }
-    std::uint32_t disk_faults() const override { return context().machine->own_disk().errors; }
+    std::uint32_t disk_faults() const override;
+    std::span<const ww_file_fault> file_faults() override;
 
     void change_file(const ww_file_change& given);
     void recovered(const ww_save& found);
@@ -87,6 +88,9 @@ class OwnStore final : public SaveStore {
     void fail_with(const char* kind, const std::string& error, const std::string& sentence);
 
     Memory& memory_;
+    std::string damage_;  // the latest one before this start, in words; empty: none
+    std::vector<FileFault> file_faults_;
+    std::vector<ww_file_fault> listed_faults_;  // these point into `file_faults_`
     ww_entry first_entry_{};
     // The functions that defer() has queued in this call.
     std::vector<std::function<void()>> deferred_;
@@ -100,7 +104,7 @@ class OwnStore final : public SaveStore {
     FailedAppends refusals_;
     Token durable_;
     bool has_recovered_ = false;
-    bool had_disk_error_ = false;
+    bool had_disk_error_ = false;  // damage counts as one
     bool awaits_sync_ = false;
 };
 

@@ -91,6 +91,17 @@ void Promises::recovered(const ww_save& found) {
             place.possible_values.push_back({0, std::exchange(place.value, value)});
 }
 
+// A bit flips in n1's snapshot up to 20. Its store skips that file, and starts from the snapshot up
+// to 10 and the entries from 11 on. It has lost nothing. See
+// FileDamage.AStoreMayReplaceItsSnapshotByItsLog.
+void Promises::allow_older_snapshot(const ww_save& found) {
+    const std::uint64_t covered = found.snapshot.index;
+    const std::uint64_t promised = snapshot_.value.number;
+    if (covered >= promised) return;
+    if (entry_in(found, covered + 1) != nullptr && entry_in(found, promised) != nullptr)
+        snapshot_.value = {covered};
+}
+
 // Compares what a store has recovered with its promises: the vote, the snapshot, the entries, and
 // the keys. Returns the first loss. An unfinished save may have happened or not.
 std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {

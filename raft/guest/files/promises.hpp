@@ -53,6 +53,8 @@ class Promises {
     // first conflict, if any.
     std::optional<DataLoss> check(const ww_save& found) const;
     void recovered(const ww_save& found);
+    // Lets a damaged store do without its promised snapshot, if its log has all that this covered.
+    void allow_older_snapshot(const ww_save& found);
     // Compares the entry that a read returned with what the store had reported as durable. Returns
     // the conflict, if any.
     std::optional<DataLoss> check_read(std::uint64_t index, Value found) const;

@@ -48,6 +48,7 @@ class IngredientReader {
         if (is_client(record.node) || is_client(record.peer)) return;
         if (record.kind == deliver && !traits_.hides_log) read_message(record);
         if (record.kind == file_lost) note("lost_file_change");
+        if (record.kind == file_damaged) note("rotten_file");
         if (record.kind == boot && ++servers_[record.node].starts > 1) note("restart");
         if (record.kind == crash && std::exchange(servers_[record.node].unsynced_write, 0) != 0)
             note("crash_during_save");

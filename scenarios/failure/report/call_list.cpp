@@ -36,9 +36,9 @@ bool is_between_calls(const sim::Record& event) {
     const auto step_kind = kv::step_kind(event);
     return event.kind == fault_on || event.kind == fault_off || event.kind == crash ||
            event.kind == disk_lost || event.kind == file_lost || event.kind == clock_changed ||
-           has_kind(event, invoke) || has_kind(event, result) || has_kind(event, violation) ||
-           has_kind(event, replaced) || step_kind == kv::StepKind::closing ||
-           step_kind == kv::StepKind::elect;
+           event.kind == file_damaged || has_kind(event, invoke) || has_kind(event, result) ||
+           has_kind(event, violation) || has_kind(event, replaced) ||
+           step_kind == kv::StepKind::closing || step_kind == kv::StepKind::elect;
 }
 
 // Returns true if an event at a server with our Raft is listed as an action of its call. Disk

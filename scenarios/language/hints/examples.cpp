@@ -82,6 +82,8 @@ constexpr std::string_view example_table[] = {
     "disk n1 fails sync once",
     "disk n1 full for 1s",
     "disk n1 rots log",
+    "disk n1 loses end of \"*.log\" by 10",
+    "disk n1 loses file \"*.log\"",
     "disk n1 mends",
     "apply n2 slow by 100ms",
     "clock n1 +200ms",

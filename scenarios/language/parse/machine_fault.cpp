@@ -81,6 +81,44 @@ MachineFault parse_words(Cursor& line, const std::vector<const FaultRow*>& rows,
     }
 }
 
+FilePattern parse_file_pattern(Cursor& line) {
+    if (line.peek().kind != Token::Kind::quoted) {
+        line.fail_here(fmt::format(
+            R"(expected a pattern of files in double quotes, such as "*.log", but found {})",
+            line.here()));
+        return {};
+    }
+    const Token& pattern = line.take();
+    if (pattern.text.empty() || pattern.text.find('\0') != std::string::npos)
+        line.fail(pattern.at, "no file has such a path; write \"*\" for any file");
+    if (pattern.text.starts_with('/') || pattern.text.starts_with("./"))
+        line.fail(pattern.at, R"(begin with a name in the server's folder, as in "data/*.log")");
+    if (pattern.text.size() > FilePattern::longest)
+        line.fail(pattern.at,
+                  fmt::format("a pattern can have at most {} bytes; shorten it with '*'",
+                              FilePattern::longest));
+    return line.failed() ? FilePattern() : FilePattern(pattern.text);
+}
+
+// Reads the rest of `fails read once #3 in "*.log"`. Only that fault takes an ordinal. Reads take
+// no simulated time, so no timing could hit the third read of a recovery.
+void parse_failing_calls(Cursor& line, DiskFails& fails) {
+    if (fails == DiskFails{DiskFails::Operation::read, DiskFails::Extent::once} &&
+        line.peek().kind == Token::Kind::ordinal) {
+        const Spot ordinal_spot = line.peek().at;
+        fails.nth = line.ordinal();
+        if (fails.nth > 10'000) line.fail(ordinal_spot, "a failing read can be at most #10000");
+    }
+    if (line.accept("in")) fails.files = parse_file_pattern(line);
+}
+
+// Reads the rest of `rots log in "*.log"` or `loses end of "*.log" by 10`.
+void parse_damaged_files(Cursor& line, DiskRots& rot) {
+    if (!rot.flips_a_bit() || line.accept("in")) rot.files = parse_file_pattern(line);
+    if (rot.area == DiskRots::Area::end && line.accept("by"))
+        rot.bytes = line.count("the number of bytes", {1, 1'000'000'000});
+}
+
 }  // namespace
 
 Range<Duration> parse_durations(Cursor& line, FaultUse use) {
@@ -93,7 +131,7 @@ Range<Duration> parse_durations(Cursor& line, FaultUse use) {
 Words words_after_machines(std::string_view statement) {
     static const Words crash = {"losing",   "keeping", "prefix", "any",    "tearing",
                                 "garbling", "before",  "after",  "during", "every"};
-    static const Words disk = {"fails", "full", "slow", "rots", "mends", "sync", "crash"};
+    static const Words disk = {"fails", "full", "slow", "rots", "loses", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
     static const Words apply = {"slow", "mends"};
     static const Words kill = {"before", "after", "during", "for", "every"};
@@ -150,15 +188,8 @@ MachineFault parse_machine_fault(Cursor& line, std::string_view statement, Fault
                 kind_of_fault.rate = parse_rate(line, use);
         },
         fault);
-    // Only `fails read once` takes an ordinal. Reads take no simulated time, so no timing could hit
-    // the third read of a recovery.
-    if (fault == MachineFault(DiskFails{DiskFails::Operation::read, DiskFails::Extent::once}) &&
-        line.peek().kind == Token::Kind::ordinal) {
-        const Spot ordinal_spot = line.peek().at;
-        const std::uint64_t nth = line.ordinal();
-        std::get<DiskFails>(fault).nth = nth;
-        if (nth > 10'000) line.fail(ordinal_spot, "a failing read can be at most #10000");
-    }
+    if (auto* fails = std::get_if<DiskFails>(&fault)) parse_failing_calls(line, *fails);
+    if (auto* rot = std::get_if<DiskRots>(&fault)) parse_damaged_files(line, *rot);
     return fault;
 }
 

@@ -237,11 +237,18 @@ class SelectorParser {
 
 }  // namespace
 
+// Returns true if "loses" says what happens to a disk, and is not a name.
+static bool is_loss_of_file(const Cursor& line) {
+    if (!line.is("loses")) return false;
+    return line.scope().find("loses") == nullptr || (line.is("end", 1) && line.is("of", 2)) ||
+           line.peek(2).kind == Token::Kind::quoted;
+}
+
 bool selector_starts(const Cursor& line) {
     const Token& token = line.peek();
     if (count_starts(line)) return true;
     // Any token that doesn't start with a letter or '_' ends a selector.
-    if (!line.name_starts() || is_just(line)) return false;
+    if (!line.name_starts() || is_just(line) || is_loss_of_file(line)) return false;
     return value_for<Pick>(token.text).has_value() || !is_reserved(token.text);
 }
 

@@ -289,8 +289,11 @@ NodeSet LivenessPhase::missing_members() const {
 }
 
 bool LivenessPhase::is_over() const {
+    // A server with damaged files may run on without ever catching up.
     return clients_.are_done() && administrator_.open_requests() == 0 &&
-           !cluster_.has_idle_leader() && cluster_.is_converged() && missing_members().is_empty();
+           !cluster_.has_idle_leader() &&
+           cluster_.is_converged_except(cluster_.world().damaged_machines()) &&
+           missing_members().is_empty();
 }
 
 // Returns what the cluster has not achieved: the suffix of the finding's ID, and a clause.

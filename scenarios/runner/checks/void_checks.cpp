@@ -41,6 +41,8 @@ std::optional<Exemption> exemption_of(const sim::Trace& trace) {
             members.follow(*said, views[said->node]);
             if (said->kind == raft::ObservationKind::replaced) lost.remove(said->node);
         }
+        if (event.kind == sim::Kind::file_damaged && is_node(event.node))
+            lost.add(NodeSet::of(event.node), DiskRots{});
         if (event.kind != sim::Kind::fault_on) continue;
         const std::optional<sim::Fault> fault = sim::fault_of(trace, event.seq);
         const auto* on = fault ? std::get_if<sim::OnMachines>(&*fault) : nullptr;

@@ -44,6 +44,12 @@ std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     if (const auto* on = std::get_if<sim::OnMachines>(&fault)) {
         if ((on->nodes - world.lost_disks().wiped).is_empty())
             return fmt::format("{} had been wiped", list_of(on->nodes));
+        if (const auto* rot = std::get_if<DiskRots>(&on->fault))
+            if (std::string why = world.why_undamaged(on->nodes.lowest(), *rot); !why.empty())
+                return why;
+        const auto* fails = std::get_if<DiskFails>(&on->fault);
+        if (fails != nullptr && !fails->files.is_empty())
+            return "it met no such call of a file that matches " + fails->files.in_quotes();
         const auto* slow = std::get_if<DiskSlow>(&on->fault);
         if ((slow != nullptr && slow->by.max == Duration{}) ||
             on->fault == MachineFault(ClockStep{}))

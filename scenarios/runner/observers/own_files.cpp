@@ -2,6 +2,7 @@
 #include "scenarios/runner/observers/own_files.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <utility>
 
@@ -10,21 +11,46 @@
 
 namespace whitewater::scenarios {
 
-// Adds the adapter's warnings to the result, and an exemption for each halt after a disk error. If
+namespace {
+
+// Returns the exemption for a halt that the judge's table allows.
+Exemption exemption_for_halt(const raft::Notice& halt) {
+    const bool is_damaged = halt.kind == raft::Notice::Kind::halt_after_damage;
+    const raft::JudgeRow& row = *row_for(
+        "halt", is_damaged ? raft::FindingFact::after_damage : raft::FindingFact::after_disk_error);
+    return {std::string(row.exemption),
+            is_damaged ? halt.text : fmt::format("the halt with '{}'", halt.text),
+            std::string(row.reason)};
+}
+
+// Adds the latest damage before a failure to its sentence.
+void name_damage(const std::vector<sim::FileDamage>& damages, Finding& finding) {
+    constexpr std::size_t most = 3;
+    std::vector<std::string> clauses;
+    for (const sim::FileDamage& damage : damages)
+        if (damage.time <= finding.at)
+            clauses.push_back(fmt::format("{} on {} at {}", damage.words, name_of(damage.node),
+                                          to_text(damage.time)));
+    if (clauses.empty() || gravity_of(finding).empty()) return;
+    if (clauses.size() > most) clauses.erase(clauses.begin(), clauses.end() - most);
+    finding.sentence +=
+        fmt::format("{} Before that, {}.", finding.sentence.ends_with('.') ? "" : ".",
+                    fmt::join(clauses, ", and "));
+}
+
+}  // namespace
+
+// Adds the adapter's warnings to the result, and an exemption for each halt that is allowed. If
 // the simulated disk has lost data in a way that only POSIX allows, but neither ext4 nor XFS, the
 // judge gets each later failure again with that fact, because it may then count less.
 void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
     for (const raft::Notice& notice : cluster.notices()) {
-        if (notice.kind == raft::Notice::Kind::warning) {
+        if (notice.kind == raft::Notice::Kind::warning)
             result.warnings.push_back(adapter_warning_prefix + notice.text);
-            continue;
-        }
-        // Any other notice is a halt after a disk error, for which the judge's table has a row.
-        const raft::JudgeRow& row = *row_for("halt", raft::FindingFact::after_disk_error);
-        result.exemptions.push_back({std::string(row.exemption),
-                                     fmt::format("the halt with '{}'", notice.text),
-                                     std::string(row.reason)});
+        else
+            result.exemptions.push_back(exemption_for_halt(notice));
     }
+    for (Finding& finding : result.findings) name_damage(cluster.world().file_damage(), finding);
     const sim::Seq loss = cluster.world().first_posix_loss();
     if (loss == 0) return;
     // admit() appends to `result.findings`, so take the findings out first.

@@ -14,6 +14,8 @@ void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
     swarm.min_heartbeat = guest.min_heartbeat();
     swarm.min_heartbeats_per_election = guest.min_heartbeats_per_election();
     swarm.has_files = guest.has_files(swarm.base.setup);
+    if (swarm.has_files) swarm.checked_files = guest.checked_files();
+    if (const char* option = guest.adapter().functions().rot_option) swarm.rot_option = option;
     swarm.has_threads = guest.has(Feature::threads);
     swarm.applies_late = guest.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
     if (!guest.has(Feature::sessions)) swarm.fixed.insert(Setting::raft_session_expiry);

@@ -9,6 +9,7 @@
 #include "scenarios/search/swarm/chains/chain.hpp"
 #include "scenarios/search/swarm/openings.hpp"
 #include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/search/swarm/rot.hpp"
 #include "scenarios/search/swarm/shares.hpp"
 #include "sim/base/check.hpp"
 
@@ -229,6 +230,14 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     return game_of(game_with_single_fault(draws["single fault"], swarm, seed));
 }
 
+// Ends most scenarios whose files can rot with a flipped bit and a restart.
+Result<Scenario> with_rot(Scenario scenario, const Swarm& swarm, std::uint64_t seed) {
+    const Draws draws(Key(seed).with("swarm").with("rot"));
+    if (!has_rotting_files(swarm, scenario.setup) || draws.one_in(4)) return scenario;
+    return parse(print(scenario) + rot_and_restart(draws, swarm, scenario.setup),
+                 scenario.source.file);
+}
+
 }  // namespace
 
 // The steps of a base may name voters or change clocks, so they get neither churn nor leases.
@@ -263,6 +272,7 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, fitted);
     }
+    if (scenario) scenario = with_rot(std::move(scenario.value()), fitted, seed);
     CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
           to_text(scenario.errors().front()));
     scenario.value().source.is_random = true;

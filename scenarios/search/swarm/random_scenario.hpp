@@ -37,6 +37,10 @@ struct Swarm {
     bool has_files = false;                 // its own storage code runs on the simulated disk
     std::vector<std::string> operations{};  // that its adapter declares
     std::uint32_t min_heartbeats_per_election = 0;
+    // The patterns of its own files in which it detects a flipped bit, and the option that lets
+    // them rot. Without such an option, `missing` tells whether they do.
+    std::map<DiskRots::Area, std::vector<std::string>> checked_files{};
+    std::string rot_option{};
 };
 
 class GuestRaft;

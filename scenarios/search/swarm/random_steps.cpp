@@ -5,6 +5,7 @@
 
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/search/swarm/rot.hpp"
 #include "scenarios/search/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
@@ -24,9 +25,11 @@ class FaultDraw {
     // Returns steps that take about this long. `all` are the draws of the whole scenario.
     std::string steps(const Draws& all, const Swarm& swarm, Duration lasting) {
         lacking_ = lacking_features(swarm);
+        if (has_rotting_files(swarm, setup_)) lacking_.erase(Feature::rot);
         has_kinds_ = may_draw("kind of message");
         add_requests(all, swarm);
         add_machine_faults();
+        if (has_rotting_files(swarm, setup_)) add_error_of_files(swarm);
         if (swarm.applies_late) add_rows("apply");
         if (setup_.raft.reads == ReadMethod::lease)
             add_lease_faults();
@@ -142,6 +145,15 @@ class FaultDraw {
         // Without real files, a kill is only one more style of crash.
         if (!lacking_.contains(Feature::files)) add("kill", 3, "kill " + some_nodes("kill"));
         if (may_draw("read_fails")) add("read error", 8, "disk fails read");
+    }
+
+    // The swarm knows no files but those that the adapter declares as checked.
+    void add_error_of_files(const Swarm& swarm) {
+        const Draws draws = draws_["file error"];
+        const std::string files = some_checked_files(draws, swarm);
+        if (files.empty() || !may_draw("errors of some files")) return;
+        add("file error", 4,
+            fmt::format("disk fails {} in {}", draws.any_of({"write", "sync", "read"}), files));
     }
 
     // Changes go wrong when they reach only some servers before the next leader makes others.

@@ -4,8 +4,11 @@
 #include <any>
 #include <cstdint>
 #include <string>
+#include <string_view>
+#include <vector>
 
 #include "sim/base/bytes.hpp"
+#include "sim/base/disk/file_pattern.hpp"
 
 namespace whitewater {
 
@@ -68,6 +71,12 @@ struct FileChange {
     bool is_sync() const { return kind == Kind::sync || kind == Kind::sync_data; }
 };
 
+// An active fault that hits only some files.
+struct FileFault {
+    FilePattern files;
+    std::uint32_t errors = 0;  // as in OwnDisk
+};
+
 // The simulated disk of a Raft that uses its own storage code, as our harness sees it.
 struct OwnDisk {
     const sim::FileTree* files = nullptr;  // with all unsynced changes; null: no such disk
@@ -75,6 +84,9 @@ struct OwnDisk {
     // `one_read` fails one.
     std::uint32_t errors = 0;
     std::any* memo = nullptr;  // the harness's data; wiped and backed up with the disk
+    // These are not among the `errors`. The oldest comes first.
+    std::vector<FileFault> file_faults{};
+    std::string_view damage{};  // the latest damage to its files, in words; empty: none
 };
 
 }  // namespace whitewater

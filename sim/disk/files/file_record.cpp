@@ -26,9 +26,12 @@ void FileSystemRecord::limit_pending(Seq now) {
     for (const auto& [number, inode] : inodes_)
         for (const auto& [position, page] : inode.pages)
             count += page.has_failed ? 0 : page.writes.size();
-    if (count < most_pending) return;
-    save_journal(now, {});
-    for (auto& [number, inode] : inodes_) save_data(inode, now);
+    if (count >= most_pending) save_everything(now);
+}
+
+void FileSystemRecord::save_everything(Seq before) {
+    save_journal(before, {});
+    for (auto& [number, inode] : inodes_) save_data(inode, before);
 }
 
 // Applies a change of a name to the page cache, and appends it to the journal. It notes which files

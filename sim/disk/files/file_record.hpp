@@ -28,6 +28,7 @@
 #include "sim/details.hpp"
 #include "sim/disk/crash.hpp"
 #include "sim/disk/files/file_tree.hpp"
+#include "sim/disk/files/write_history.hpp"
 
 namespace whitewater::sim {
 
@@ -67,6 +68,8 @@ class FileSystemRecord {
     // Marks the blocks that a failed sync covers. Later syncs skip them until they are written
     // again.
     void fail_sync(const Sync& sync);
+    // Makes the changes before this event durable, except those whose sync has failed.
+    void save_everything(Seq before);
 
     // A change that didn't survive a power loss whole.
     struct Loss {
@@ -149,8 +152,9 @@ class FileSystemRecord {
 // The disk of a machine whose Raft uses its own storage code.
 struct OwnFiles {
     FileSystemRecord record;
-    FileTree at_start{};  // the files as the program found them at its latest start
-    std::any memo{};      // the harness's data, which is wiped and backed up with the disk
+    FileTree at_start{};     // the files as the program found them at its latest start
+    std::any memo{};         // the harness's data, which is wiped and backed up with the disk
+    WriteHistory history{};  // stays empty unless the program has checked files
 };
 
 }  // namespace whitewater::sim

@@ -1,5 +1,6 @@
-// Replaces sim/disk/own_files.cpp, sim/world_streams.cpp, and raft/guest by empty functions, to
-// keep them out of each page. They serve only an external Raft, and none runs in a page.
+// Replaces sim/disk/own_files.cpp, sim/disk/damage.cpp, sim/world_streams.cpp, and raft/guest by
+// empty functions, to keep them out of each page. They serve only an external Raft, and none runs
+// in a page.
 #include "raft/guest/adapter.hpp"
 #include "sim/world_state.hpp"
 
@@ -14,6 +15,15 @@ OwnDisk SimulatedMachine::own_disk() {
 void World::State::change_file(Host& /*host*/, const FileChange& /*change*/) {}
 void World::State::end_file_sync(Host& /*host*/, const RunningSync& /*sync*/) {}
 void World::State::lose_power(Host& /*host*/, CrashStyle /*style*/) {}
+void World::State::damage_files(Host& /*host*/) {}
+
+bool World::State::can_damage(const Host& /*host*/, const DiskRots& /*rot*/) const {
+    return false;
+}
+
+std::string World::why_undamaged(NodeId /*id*/, const DiskRots& /*rot*/) const {
+    return {};
+}
 
 std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFiles>& /*files*/) {
     return nullptr;
@@ -46,6 +56,14 @@ std::vector<Option> Adapter::options() const {
 
 bool Adapter::has_files(const std::vector<std::string>& /*values*/) const {
     return false;
+}
+
+bool Adapter::detects_rot(const std::vector<std::string>& /*values*/) const {
+    return false;
+}
+
+std::vector<std::string> Adapter::checked_files(DiskRots::Area /*area*/) const {
+    return {};
 }
 
 }  // namespace whitewater::raft::guest

@@ -48,7 +48,7 @@ constexpr std::array identities = {
     Identity{{"disk_write"}, node_part | label_part | a_part},
     Identity{{"sync_begun"}, node_part | label_part | cause_part, b_part},
     Identity{{"sync_done", "sync_failed"}, node_part | label_part | cause_part, b_part, "sync_end"},
-    Identity{{"file_call"}, node_part | label_part | a_part | text_part},
+    Identity{{"file_call", "file_damaged"}, node_part | label_part | a_part | text_part},
     Identity{{"file_synced", "file_error"}, node_part | label_part | cause_part, 0, "file_end"},
     Identity{{"file_lost"}, node_part | label_part | cause_part | text_part, a_part},
     Identity{{"disk_lost"}, node_part | label_part | cause_part},

@@ -38,9 +38,10 @@ Style style_of(const Record& record, const EventFormatter& formatter) {
     const auto kind = static_cast<kv::TraceKind>(record.kind);
     if (kind == kv::TraceKind::violation) return Style::bad;
     if (kind == kv::TraceKind::step) return Style::command;
-    for (const sim::Kind fault : {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash,
-                                  sim::Kind::drop, sim::Kind::sync_failed, sim::Kind::disk_lost,
-                                  sim::Kind::file_error, sim::Kind::file_lost})
+    for (const sim::Kind fault :
+         {sim::Kind::fault_on, sim::Kind::fault_off, sim::Kind::crash, sim::Kind::drop,
+          sim::Kind::sync_failed, sim::Kind::disk_lost, sim::Kind::file_error, sim::Kind::file_lost,
+          sim::Kind::file_damaged})
         if (record.kind == fault) return Style::warning;
     return formatter.importance(record) == scenarios::Importance::milestone ? Style::strong
                                                                             : Style::plain;

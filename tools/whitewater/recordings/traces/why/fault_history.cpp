@@ -131,8 +131,10 @@ std::vector<Seq> FaultHistory::faults_of_machine(NodeId server, EventSpan span) 
         const bool has_ended = event(fault.last).kind == sim::Kind::fault_off;
         const bool begins_or_ends_in_span =
             span.contains(fault.first) || (has_ended && span.contains(fault.last));
-        // A clock that has jumped runs as before, until it jumps back. A file rots at one instant.
-        const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots");
+        // A clock that has jumped runs as before, until it jumps back. Damage happens at one
+        // instant.
+        const bool is_instant = row.label == "clock_step" || row.words.starts_with("rots") ||
+                                row.words.starts_with("loses");
         if (begins_or_ends_in_span || !is_instant) hits.push_back(fault.first);
     }
     return hits;
