@@ -33,6 +33,7 @@
 
 #include <cstring>
 #include <optional>
+#include <system_error>
 #include <whitewater/crashes.hpp>
 #include <whitewater/host.hpp>
 
@@ -70,6 +71,11 @@ class Server {
     virtual void on_change(const std::vector<Change>& /*changes*/) {}
     // WW_SUPPORTS_TRANSFER. It is also repeated until it has happened.
     virtual void on_transfer(ServerId /*to*/) {}
+    // WW_SUPPORTS_SHUTDOWN. Closes the store. The process ends when this returns.
+    virtual void on_shutdown() {}
+    // WW_SUPPORTS_SAVE_ERRORS, only without threads. All results of Host::begin_save() up to this
+    // one have failed, unless on_saved() has covered them. See WW_SAVE_FAILED in whitewater.h.
+    virtual void on_save_failed(SaveId /*save*/, std::errc /*error*/) {}
 };
 
 namespace internal {
@@ -104,6 +110,7 @@ inline Start start_of(const ww_start& from, const std::vector<ww_option>& option
         start.disk.keys[text_of(from.keys[i].key)] = text_of(from.keys[i].value);
     start.keep = from.keep;
     start.batch = from.batch;
+    start.has_files = from.folder != nullptr;
     return start;
 }
 
@@ -114,9 +121,15 @@ class Instance {
     Instance(ww_harness* harness, const ww_start& from, const Raft& raft)
         : host_(harness, Time(from.now_us)), initial_members_(from.member_count) {
 #ifndef WHITEWATER_THREADS
+        if (from.folder != nullptr) {
+            harness->unobservable(harness, "files need THREADS in whitewater_add_adapter()");
+            return;
+        }
         if (prepare_to_watch != nullptr) prepare_to_watch();
 #endif
+        if (from.folder != nullptr) host_.store_.begin();
         guarded([&] { server_.emplace(host_, start_of(from, raft.options)); });
+        if (from.folder != nullptr) host_.store_.require_recovery("its constructor returns");
     }
 
 #ifndef WHITEWATER_THREADS
@@ -157,7 +170,7 @@ class Instance {
 
   private:
     // Calls the server's handler for an event. Ignores the kinds for which Server has none.
-    static void deliver(const ww_event& event, Server& server) {
+    void deliver(const ww_event& event, Server& server) {
         switch (event.kind) {
             case WW_TICK:
                 return server.on_tick();
@@ -165,6 +178,10 @@ class Instance {
                 return server.on_message(event.peer, text_of(event.data));
             case WW_SAVED:
                 return server.on_saved(event.id);
+            case WW_SAVE_FAILED:
+                return server.on_save_failed(event.id, event.peer == 1
+                                                           ? std::errc::no_space_on_device
+                                                           : std::errc::io_error);
             case WW_PROPOSE:
                 return server.on_propose(event.id, text_of(event.data));
             case WW_READ:
@@ -173,6 +190,9 @@ class Instance {
                 return server.on_snapshot(event.id, text_of(event.data));
             case WW_TRANSFER_LEADERSHIP:
                 return server.on_transfer(event.peer);
+            case WW_SHUT_DOWN:
+                server.on_shutdown();
+                return host_.harness_->leave(host_.harness_);
             case WW_CHANGE_STEP: {
                 std::vector<Change> changes(event.data.size / sizeof(Change));
                 std::memcpy(changes.data(), event.data.data, event.data.size);
@@ -230,6 +250,12 @@ const ww_raft* describe(const Raft& description) {
     raft.obeys = kept.obeys;
     raft.options = kept.options.data();
     raft.option_count = static_cast<std::uint32_t>(kept.options.size());
+    raft.files_option = kept.files_option;
+    raft.checked_log = kept.checked_log;
+    raft.checked_meta = kept.checked_meta;
+    raft.checked_snapshot = kept.checked_snapshot;
+    raft.rot_option = kept.rot_option;
+    raft.save_errors_option = kept.save_errors_option;
     raft.start = [](ww_harness* harness, const ww_start* from) -> void* {
         return new Instance(harness, *from, kept);
     };

@@ -19,17 +19,6 @@ namespace probes {
 
 namespace {
 
-int make_file(const char* path, std::string_view content, int folder = AT_FDCWD) {
-    const int file = openat(folder, path, O_RDWR | O_CREAT | O_TRUNC, 0600);
-    write(file, content.data(), content.size());
-    return file;
-}
-
-std::string content_of(const char* path) {
-    const int file = open(path, O_RDONLY);
-    return file < 0 ? "missing" : read_text(file);
-}
-
 std::string listing_of(DIR* folder) {
     std::set<std::string> names;
     while (const dirent* const entry = readdir(folder)) names.insert(entry->d_name);

@@ -62,6 +62,17 @@ void run_chosen() {
     }
 }
 
+int make_file(const char* path, std::string_view content, int folder) {
+    const int file = openat(folder, path, O_RDWR | O_CREAT | O_TRUNC, 0600);
+    write(file, content.data(), content.size());
+    return file;
+}
+
+std::string content_of(const char* path) {
+    const int file = open(path, O_RDONLY);
+    return file < 0 ? "missing" : read_text(file);
+}
+
 sockaddr_in loopback(int port) {
     return {AF_INET, htons(static_cast<in_port_t>(port)), {htonl(INADDR_LOOPBACK)}, {}};
 }

@@ -1,6 +1,7 @@
 // Small uses of system calls, which run on Linux and in the kit. `compare` checks what they see.
 #pragma once
 
+#include <fcntl.h>
 #include <netinet/in.h>
 
 #include <string>
@@ -40,6 +41,10 @@ int option_of(int socket, int level, int option);
 int poll_for(int descriptor, int events, int milliseconds = 0);
 // Reads once. Returns the bytes in brackets, or the name of the error.
 std::string read_text(int descriptor, std::size_t size = 64);
+
+// Returns a descriptor for reading and writing, at the end of the content.
+int make_file(const char* path, std::string_view content, int folder = AT_FDCWD);
+std::string content_of(const char* path);
 
 // A listener at a free port of the loopback, and both ends of one connection to it.
 struct Connected {

@@ -6,7 +6,10 @@ find_package(whitewater-kit REQUIRED)
 
 whitewater_add_adapter(threaded THREADS solo.cpp)
 whitewater_add_adapter(talking THREADS talking.cpp)
+whitewater_add_adapter(storing THREADS storing.cpp)
 target_compile_options(whitewater_threads PRIVATE -O0)  # these runs are shorter than their build
 whitewater_add_adapter(stepwise solo.cpp escapes.cpp)
+whitewater_add_adapter(storing_stepwise storing.cpp)
+whitewater_add_adapter(unlucky unlucky.cpp)
 add_library(installed SHARED installed.cpp)
 target_link_libraries(stepwise PRIVATE installed)

@@ -10,13 +10,16 @@ namespace {
 bool is_recorded = false;
 std::uint32_t initial_member_count = 0;
 
+FrameWriter& operator<<(FrameWriter& frame, const ww_entry& entry) {
+    return frame << entry.term << entry.kind << entry.tag << entry.data;
+}
+
+// Three frames hold a save.
+template <char letter>
 void write_save(ww_harness* /*self*/, const ww_save* save) {
-    FrameWriter frame('S');
+    FrameWriter frame(letter);
     frame << save->voted_for << save->term << save->id << save->first_index << save->entry_count;
-    for (std::size_t i = 0; i < save->entry_count; ++i) {
-        const ww_entry& entry = save->entries[i];
-        frame << entry.term << entry.kind << entry.tag << entry.data;
-    }
+    for (std::size_t i = 0; i < save->entry_count; ++i) frame << save->entries[i];
     const ww_snapshot& snapshot = save->snapshot;
     frame << snapshot.index << snapshot.term << snapshot.state << snapshot.metadata;
     frame << save->key_count;
@@ -28,16 +31,29 @@ void write_save(ww_harness* /*self*/, const ww_save* save) {
 void write_message(ww_harness* /*self*/, const ww_message* message) {
     FrameWriter('M') << message->to << message->kind << message->accepted << message->data
                      << message->term << message->index << message->after_save
-                     << (message->text == nullptr ? "" : message->text) << message->last_term
-                     << message->prev_index << message->prev_term << message->commit_index
-                     << message->chunk_offset << message->chunk_end << message->snapshot_size
-                     << message->is_retransmission << message->stream << message->stream_action;
+                     << or_empty(message->text) << message->last_term << message->prev_index
+                     << message->prev_term << message->commit_index << message->chunk_offset
+                     << message->chunk_end << message->snapshot_size << message->is_retransmission
+                     << message->stream << message->stream_action;
 }
 
 void write_crash(ww_harness* /*self*/, const ww_crash* crash) {
     FrameWriter frame('F');
     frame << crash->message << crash->kind << crash->frame_count;
     for (std::uint32_t i = 0; i < crash->frame_count; ++i) frame << crash->frames[i];
+}
+
+void write_file_change(ww_harness* /*self*/, const ww_file_change* change) {
+    FrameWriter('O') << change->kind << change->error << change->file << change->offset
+                     << change->data << change->id << change->folder << change->new_folder
+                     << or_empty(change->name) << or_empty(change->new_name);
+}
+
+void write_loaded(ww_harness* /*self*/, std::uint64_t index, const ww_entry* entry,
+                  const char* error) {
+    FrameWriter frame('U');
+    frame << index << or_empty(error);
+    if (entry != nullptr) frame << *entry;
 }
 
 ww_bytes ask_for_state(ww_harness* /*self*/, std::uint64_t index) {
@@ -59,7 +75,14 @@ ww_harness harness_for(const ww_start& start) {
     initial_member_count = start.member_count;
     ww_harness harness{};
     harness.struct_size = sizeof harness;
-    harness.save = write_save;
+    harness.save = write_save<'S'>;
+    harness.recovered = write_save<'Y'>;
+    harness.intend = write_save<'J'>;
+    harness.settle = [](Self, Number id, const char* error) {
+        FrameWriter('K') << id << or_empty(error);
+    };
+    harness.loaded = write_loaded;
+    harness.change_file = write_file_change;
     harness.send = write_message;
     harness.crashed = write_crash;
     harness.state = ask_for_state;

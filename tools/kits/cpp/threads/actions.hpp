@@ -5,8 +5,7 @@
 
 namespace ww::threads {
 
-// Returns the harness for this start. It lacks the calls for files and for a state machine of one's
-// own.
+// Returns the harness for this start. It lacks the calls for a state machine of one's own.
 ww_harness harness_for(const ww_start& start);
 
 // Returns the harness for global constructors. It drops their output, and exits if they fail.

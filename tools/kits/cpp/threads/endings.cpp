@@ -17,6 +17,7 @@ namespace {
 using internal::joined;
 
 volatile std::sig_atomic_t seconds_in_event = 0;
+bool are_deliberate_endings_excused = false;
 thread_local const SystemCall* current_call = nullptr;
 
 [[noreturn]] void end_after_report() {
@@ -32,9 +33,9 @@ Thread* owner_of(const pthread_mutex_t* mutex) {
 
 void on_uncaught_exception() {
     if (abi::__cxa_current_exception_type() == nullptr)
-        crash("terminate", "std::terminate() was called");
+        give_up("terminate", "std::terminate() was called");
     const internal::Thrown thrown;
-    crash(thrown.kind.c_str(), thrown.message.c_str());
+    give_up(thrown.kind.c_str(), thrown.message.c_str());
 }
 
 bool is_stack_overflow(const siginfo_t& fault, const ucontext_t& registers) {
@@ -71,6 +72,23 @@ void crash(const char* kind, const char* message) {
     scheduler().stop_interrupting();
     internal::report_crash(scheduler().harness(), kind, message,
                            ++attempts == 1 ? internal::functions_on_stack() : internal::Stack());
+    end_after_report();
+}
+
+void give_up(const char* kind, const char* message) {
+    // A server that fails again while it reports its end has a corrupt heap.
+    if (!are_deliberate_endings_excused || scheduler().has_ended()) crash(kind, message);
+    scheduler().stop_interrupting();
+    halt((std::string(kind) + ": " + message).c_str());
+}
+
+void excuse_deliberate_endings() {
+    are_deliberate_endings_excused = true;
+}
+
+void halt(const char* reason) {
+    scheduler().stop_interrupting();
+    scheduler().harness()->halt(scheduler().harness(), reason);
     end_after_report();
 }
 

@@ -11,6 +11,17 @@ namespace ww::threads {
 // Ends the run with a finding that has the caller's stack.
 [[noreturn]] void crash(const char* kind, const char* message);
 
+// Handles an end that the server has chosen, such as abort() or an exception. That is a crash,
+// unless its disk has failed or is damaged.
+[[noreturn]] void give_up(const char* kind, const char* message);
+
+// From now on, give_up() is a halt, because a library may stop on purpose after an error of its
+// disk. A fatal signal in the code that handles the error remains a crash.
+void excuse_deliberate_endings();
+
+// Ends the process on purpose. Whitewater decides whether the disk explains that.
+[[noreturn]] void halt(const char* reason);
+
 // Ends the run without blame. The caller's stack follows the sentence.
 [[noreturn]] void refuse(const char* sentence);
 

@@ -2,7 +2,9 @@
 #include <cstdio>
 #include <cstring>
 #include <threads/actions.hpp>
-#include <threads/calls/file_tree.hpp>
+#include <threads/boot.hpp>
+#include <threads/calls/mounts.hpp>
+#include <threads/disk/faults.hpp>
 #include <threads/endings.hpp>
 #include <threads/inboxes.hpp>
 #include <threads/pipe.hpp>
@@ -21,13 +23,20 @@ namespace {
 void write_hello(const ww_raft& raft) {
     constexpr std::uint64_t pipe_version = 1;
     const std::uint64_t has_initial_entry = raft.bootstrap_entry == nullptr ? 0 : 1;
+    std::uint64_t supports = raft.supports | WW_SUPPORTS_THREADS;
+    if ((supports & WW_SUPPORTS_FILES) != 0) supports |= WW_SUPPORTS_FILE_FAULTS;
     FrameWriter frame('H');
-    frame << pipe_version << raft.name << (raft.version == nullptr ? "" : raft.version)
-          << (raft.supports | WW_SUPPORTS_THREADS) << (raft.needs | WW_NEEDS_NEW_PROCESS)
-          << raft.min_election_timeout_ms << has_initial_entry << raft.header_version << raft.obeys
+    frame << pipe_version << raft.name << or_empty(raft.version) << supports
+          << (raft.needs | WW_NEEDS_NEW_PROCESS) << raft.min_election_timeout_ms
+          << has_initial_entry << raft.header_version << raft.obeys
           << raft.min_heartbeat_interval_ms << raft.option_count;
     for (std::uint32_t i = 0; i < raft.option_count; ++i)
         frame << raft.options[i].name << raft.options[i].values;
+    frame << raft.quorum_count << or_empty(raft.files_option) << raft.requests
+          << or_empty(raft.operations) << raft.min_heartbeats_per_election;
+    for (const char* text : {raft.checked_log, raft.checked_meta, raft.checked_snapshot,
+                             raft.rot_option, raft.save_errors_option})
+        frame << or_empty(text);
 }
 
 // Answers each request for the initial entry, and returns the first other frame. A process that
@@ -44,63 +53,15 @@ FrameReader await_boot(const ww_raft& raft) {
     }
 }
 
-// The frame that boots a server, and the lists to which its ww_start points.
-class Boot {
-  public:
-    // Reads the fields in the order in which Whitewater writes them to the pipe.
-    explicit Boot(FrameReader frame) : frame_(std::move(frame)) {
-        frame_.number();  // the handle; this process has only one server
-        start_.struct_size = sizeof start_;
-        frame_.read(start_.id, start_.incarnation, start_.seed, start_.now_us);
-        members_.resize(frame_.number());
-        for (ww_member& member : members_) frame_.read(member.id, member.voter);
-        frame_.read(start_.pre_vote, start_.check_quorum, start_.election_timeout_min_ms,
-                    start_.election_timeout_max_ms, start_.heartbeat_interval_ms, start_.term,
-                    start_.voted_for, start_.first_index);
-        entries_.resize(frame_.number());
-        for (ww_entry& entry : entries_) frame_.read(entry.term, entry.kind, entry.tag, entry.data);
-        frame_.read(start_.snapshot.index, start_.snapshot.term, start_.snapshot.state,
-                    start_.snapshot.metadata, start_.keep, start_.lease_reads,
-                    start_.drift_bound_ppm, start_.batch, start_.inflight, start_.chunk);
-        keys_.resize(frame_.number());
-        for (ww_key& key : keys_) frame_.read(key.key, key.value);
-        // `values_` gets its final size first, because `options_` points into its strings.
-        values_.resize(frame_.number());
-        for (std::string& option_value : values_) {
-            option_value = internal::text_of(frame_.bytes());
-            options_.push_back(option_value.c_str());
-        }
-        frame_.read(start_.is_recorded, start_.yield_ppm, start_.stall_ppm, start_.longest_stall_us,
-                    start_.apply_delay_us);
-        start_.members = members_.data();
-        start_.member_count = static_cast<std::uint32_t>(members_.size());
-        start_.entries = entries_.data();
-        start_.entry_count = entries_.size();
-        start_.keys = keys_.data();
-        start_.key_count = keys_.size();
-        start_.options = options_.data();
-        start_.option_count = static_cast<std::uint32_t>(options_.size());
-    }
-
-    const ww_start& start() const { return start_; }
-
-  private:
-    FrameReader frame_;
-    ww_start start_{};
-    std::vector<ww_member> members_;
-    std::vector<ww_entry> entries_;
-    std::vector<ww_key> keys_;
-    std::vector<std::string> values_;
-    std::vector<const char*> options_;
-};
-
 // Decodes an event from Whitewater, lets the server's threads handle it, and answers with the
 // status, which tells Whitewater that the event is done.
 void handle_event(FrameReader& frame, ThreadedServer& server) {
     ww_event event{};
     event.struct_size = sizeof event;
     frame.number();  // the handle
-    frame.read(event.kind, event.peer, event.now_us, event.id, event.data, event.apply_delay_us);
+    frame.read(event.kind, event.peer, event.now_us, event.id, event.data, event.apply_delay_us,
+               event.disk_faults);
+    disk_faults().announce(event.disk_faults, read_file_faults(frame));
     // The pipe has 64 bits for each number of a ww_member or a ww_change, and whitewater.h has 32.
     std::vector<std::uint32_t> narrow;
     if (event.kind == WW_CHANGE_MEMBERS || event.kind == WW_CHANGE_STEP) {
@@ -150,8 +111,10 @@ Pace pace_for(const Raft& description, const ww_start& start) {
 // Introduces the adapter to Whitewater, boots one server, and answers frames until the pipe closes.
 // 'E' brings an event, 'V' asks to save the coverage, and 'W' asks where threads wait forever.
 [[noreturn]] void serve(const ww_raft& raft) {
-    if (raft.quorum_count != 0 || (raft.supports & (WW_SUPPORTS_FILES | WW_OWN_STATE)) != 0)
-        exit_program("with threads, the kit has no files, own state, or quorums");
+    if (raft.quorum_count != 0 || (raft.supports & WW_OWN_STATE) != 0)
+        exit_program("with threads, the kit has no own state or quorums");
+    if ((raft.supports & WW_SUPPORTS_SAVE_ERRORS) != 0)
+        exit_program("with threads, errors of the disk need WW_SUPPORTS_FILES");
     const FrameReader hello;  // waits for Whitewater's first frame, whose contents aren't needed
     write_hello(raft);
     const Boot boot(await_boot(raft));
@@ -162,10 +125,13 @@ Pace pace_for(const Raft& description, const ww_start& start) {
     scheduler().begin(&harness, boot.start(), pace_for(description, boot.start()));
     join_network(boot.start().id, connect_inboxes(description));
     if (description.has_files_in_memory) keep_files_in_memory();
+    if (boot.start().folder != nullptr) mount_disk(boot.start());
+    disk_faults().announce(boot.start().disk_faults, boot.file_faults());
     watch_for_crashes();
     std::setvbuf(stdout, nullptr, _IOLBF, 0);  // each line then joins the trace at its own event
     ww_start start = boot.start();
     start.now_us = scheduler().now();  // the server's clock may run at another pace
+    if (start.folder != nullptr) start.folder = disk_folder;
     ThreadedServer server(raft, harness, start);
     write_status('D', server.status());
     for (;;) {

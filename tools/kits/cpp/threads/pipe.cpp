@@ -13,7 +13,6 @@ namespace ww::threads {
 
 namespace {
 
-// This only reserves addresses. The kernel provides the pages that are used.
 constexpr std::size_t room_for_output = 1 << 28;
 
 long input = -1, output = -1;
@@ -60,6 +59,15 @@ void read_exactly(void* bytes, std::size_t size) {
     }
 }
 
+// Returns memory that isn't part of the server's heap. The kernel provides the pages that are used.
+char* reserve_addresses(std::size_t size) {
+    const long address = call_kernel({SYS_mmap,
+                                      {0, static_cast<long>(size), PROT_READ | PROT_WRITE,
+                                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0}});
+    if (address < 0) exit_program("the kit can't reserve addresses for its frames");
+    return reinterpret_cast<char*>(address);
+}
+
 }  // namespace
 
 void open_pipe() {
@@ -69,19 +77,23 @@ void open_pipe() {
     const long nothing = call_kernel({SYS_open, {as_argument("/dev/null"), O_RDWR}});
     for (const long standard_stream : {STDIN_FILENO, STDOUT_FILENO})
         call_kernel({SYS_dup2, {nothing, standard_stream}});
-    const long address = call_kernel({SYS_mmap,
-                                      {0, room_for_output, PROT_READ | PROT_WRITE,
-                                       MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0}});
-    if (address < 0) exit_program("the kit can't reserve addresses for its output");
-    unsent = reinterpret_cast<char*>(address);
+    unsent = reserve_addresses(room_for_output);
 }
 
 FrameReader::FrameReader() {
     flush();
     std::uint32_t size = 0;
     read_exactly(&size, sizeof size);
-    bytes_.resize(std::max<std::uint32_t>(size, 1));
-    read_exactly(bytes_.data(), size);
+    char first = 0;
+    if (size > 0) read_exactly(&first, 1);
+    size = std::max<std::uint32_t>(size, 1);
+    // The frame that boots a server names the real folder, whose path has another length in each
+    // run. On the heap, it would shift the addresses of all later objects.
+    if (first != 'B') room_.resize(size);
+    char* const start = first == 'B' ? reserve_addresses(size) : room_.data();
+    *start = first;
+    read_exactly(start + 1, size - 1);
+    bytes_ = {start, size};
 }
 
 std::uint64_t FrameReader::number() {

@@ -4,8 +4,8 @@
 #include <whitewater.h>
 
 #include <cstdint>
-#include <string>
 #include <string_view>
+#include <vector>
 
 namespace ww::threads {
 
@@ -18,6 +18,7 @@ class FrameReader {
     // Sends what was written, and waits for the next frame. Exits if Whitewater has closed the
     // pipe.
     FrameReader();
+    FrameReader(FrameReader&&) = default;  // a copy would refer to the bytes of the original
 
     char letter() const { return bytes_.front(); }
     std::uint64_t number();
@@ -34,7 +35,8 @@ class FrameReader {
     void read_one(std::uint32_t& field) { field = static_cast<std::uint32_t>(number()); }
     void read_one(ww_bytes& field) { field = bytes(); }
 
-    std::string bytes_;
+    std::vector<char> room_;
+    std::string_view bytes_;
     std::size_t position_ = 1;
 };
 
@@ -56,6 +58,11 @@ class FrameWriter {
   private:
     std::size_t beginning_;
 };
+
+// A frame has an empty text for a null pointer.
+inline const char* or_empty(const char* text) {
+    return text == nullptr ? "" : text;
+}
 
 // Sends what was written, and exits. It prints the message, if there is one.
 [[noreturn]] void exit_program(std::string_view message = {});

@@ -237,7 +237,7 @@ extern "C" {
 // NOLINTNEXTLINE(readability-identifier-naming,clang-diagnostic-reserved-identifier)
 [[gnu::weak]] void __assert_fail(const char* condition, const char* /*file*/, unsigned /*line*/,
                                  const char* /*function*/) noexcept {
-    crash("assertion", condition);
+    give_up("assertion", condition);
 }
 
 // libstdc++'s random_device asks the processor, which no trap would see.

@@ -17,6 +17,21 @@ StartingStatus::StartingStatus(const ww_harness& harness, const ww_start& start)
     status_.members_index = std::uint64_t{1} << 60;
 }
 
+void StartingStatus::recovers(const ww_save& found) {
+    status_.term = saved_term_ = found.term;
+    status_.commit_index = found.snapshot.index;
+    saved_vote_ = found.voted_for;
+}
+
+// An intent counts as a save in the background, because it has an ID, and it may still fail. If its
+// term is 0, term and vote stay.
+void StartingStatus::intends(ww_save change) {
+    if (change.term != 0) saved_vote_ = change.voted_for;
+    change.term = std::max(change.term, saved_term_);
+    change.voted_for = saved_vote_;
+    saves(change);
+}
+
 void StartingStatus::saves(const ww_save& save) {
     if (save.term > saved_term_) follow_term(save);
     const bool has_entries = save.first_index != 0 && save.entry_count > 0;

@@ -21,7 +21,9 @@ class StartingStatus {
     void hears_from_peer() { has_heard_from_peer_ = true; }
 
     // REQUIRES: the harness gets the act only after these calls.
+    void recovers(const ww_save& found);
     void saves(const ww_save& save);
+    void intends(ww_save change);
     void sends(const ww_message& message);
     void applies(std::uint64_t index);
 
@@ -35,6 +37,7 @@ class StartingStatus {
     std::uint32_t self_;
     const Thread* constructor_ = nullptr;
     std::uint64_t saved_term_;
+    std::uint32_t saved_vote_ = 0;  // only a server with files needs this
     bool has_heard_from_peer_ = false;
     bool has_reported_ = false;
     ww_status status_{};

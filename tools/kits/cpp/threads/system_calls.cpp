@@ -41,7 +41,7 @@ long tell_thread_id(const SystemCall& /*call*/) {
 }
 
 long end_process(const SystemCall& call) {
-    crash("exit", ("the process exits with " + std::to_string(call.integer(0))).c_str());
+    give_up("exit", ("the process exits with " + std::to_string(call.integer(0))).c_str());
 }
 
 long refuse_child(const SystemCall& /*call*/) {
@@ -126,19 +126,34 @@ constexpr CallRow call_table[] = {
     {SYS_mkdirat, make_folder},
     {SYS_unlinkat, remove_path},
     {SYS_renameat, rename_path},
+    {SYS_faccessat, check_access},
+    {SYS_faccessat2, check_access},
+    {SYS_linkat, link_path},
+    {SYS_fchmodat, change_mode_of_path},
     {SYS_access, in_working_folder<check_access, 2>},
     {SYS_readlink, in_working_folder<read_link, 3>},
     {SYS_mkdir, in_working_folder<make_folder, 2>},
     {SYS_unlink, in_working_folder<remove_path, 1>},
     {SYS_rmdir, in_working_folder<remove_path, 1, AT_REMOVEDIR>},
-    {SYS_rename, rename_in_working_folder},
-    {SYS_getcwd, call_kernel},
+    {SYS_chmod, in_working_folder<change_mode_of_path, 2>},
+    {SYS_statfs, in_working_folder<describe_volume, 2>},
+    {SYS_rename, both_in_working_folder<rename_path>},
+    {SYS_link, both_in_working_folder<link_path>},
+    {SYS_truncate, truncate_path},
+    {SYS_getcwd, tell_working_folder},
 
     // Open files
     {SYS_pread64, ask_descriptor<ESPIPE>},
     {SYS_pwrite64, ask_descriptor<ESPIPE>},
+    {SYS_preadv, ask_descriptor<ESPIPE>},
+    {SYS_pwritev, ask_descriptor<ESPIPE>},
     {SYS_lseek, ask_descriptor<ESPIPE>},
     {SYS_ftruncate, ask_descriptor<EINVAL>},
+    {SYS_fallocate, ask_descriptor<ESPIPE>},
+    {SYS_fchmod, ask_descriptor<EINVAL>},
+    {SYS_fchown, ask_descriptor<EINVAL>},
+    {SYS_fadvise64, ask_descriptor<ESPIPE>},
+    {SYS_sync_file_range, ask_descriptor<ESPIPE>},
     {SYS_fsync, ask_descriptor<EINVAL>},
     {SYS_fdatasync, ask_descriptor<EINVAL>},
     {SYS_flock, ask_descriptor<EINVAL>},
@@ -172,6 +187,8 @@ constexpr CallRow call_table[] = {
     // An older kernel lacks these, so their callers have another way.
     {SYS_clone3, always<-ENOSYS>},
     {SYS_mremap, always<-ENOSYS>},
+    {SYS_sendfile, always<-ENOSYS>},
+    {SYS_copy_file_range, always<-ENOSYS>},
     {SYS_statx, always<-ENOSYS>},
     {SYS_io_uring_setup, always<-ENOSYS>},
 };

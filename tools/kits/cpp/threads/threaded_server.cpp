@@ -1,6 +1,8 @@
 // Turns events into jobs for threads, and lets a save block only the thread that makes it.
 #include <algorithm>
 #include <thread>
+#include <threads/disk/syncs.hpp>
+#include <threads/endings.hpp>
 #include <threads/replaced_functions.hpp>
 #include <threads/sockets.hpp>
 #include <threads/threaded_server.hpp>
@@ -17,6 +19,15 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
     inner_.save = [](ww_harness* self, const ww_save* save) {
         static_cast<Harness*>(self)->server->save(*save);
     };
+    inner_.recovered = [](ww_harness* self, const ww_save* found) {
+        static_cast<Harness*>(self)->server->recovered(*found);
+    };
+    inner_.intend = [](ww_harness* self, const ww_save* change) {
+        static_cast<Harness*>(self)->server->intend(*change);
+    };
+    // Whitewater only notes these two, so the threads must not go on until the event's end.
+    inner_.halt = [](ww_harness*, const char* reason) { halt(reason); };
+    inner_.unobservable = [](ww_harness*, const char* sentence) { refuse(sentence); };
     inner_.send = [](ww_harness* self, const ww_message* message) {
         static_cast<Harness*>(self)->server->send(*message);
     };
@@ -30,6 +41,7 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
     run_in_thread([this, &start] {
         starting_.begin_constructor();
         server_ = raft_.start(&inner_, &start);
+        sync_in_background();
         scheduler().wake(&server_);
     });
     run_threads();
@@ -41,11 +53,12 @@ ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
 void ThreadedServer::step(const ww_event& event) {
     scheduler().advance_to(scheduler().pace().to_inside(event.now_us));
     if (event.kind == WW_STREAM_WRITE) starting_.hears_from_peer();
-    // All kinds from WW_STREAM_CONNECT on concern a stream. WW_PEER_ENDED needs no handler, because
-    // each stream to that peer gets a WW_STREAM_RESET of its own.
+    // WW_PEER_ENDED needs no handler, because each stream to that peer gets a WW_STREAM_RESET.
     if (event.kind == WW_SAVED)
         on_saved(event.id);
-    else if (event.kind >= WW_STREAM_CONNECT)
+    else if (event.kind == WW_FILE_SYNCED)
+        end_sync(event);
+    else if (event.kind >= WW_STREAM_CONNECT && event.kind <= WW_STREAM_TIMEOUT)
         receive_from_stream(event);
     else if (event.kind != WW_TICK && event.kind != WW_PEER_ENDED)
         deliver(event);
@@ -145,6 +158,16 @@ void ThreadedServer::save(ww_save save) {
     while (pending.own_number == 0 && !pending_saves_.empty() &&
            pending_saves_.front().number <= pending.number)
         scheduler().block(&pending_saves_);
+}
+
+void ThreadedServer::recovered(const ww_save& found) {
+    starting_.recovers(found);
+    outer_.recovered(&outer_, &found);
+}
+
+void ThreadedServer::intend(const ww_save& change) {
+    if (server_ == nullptr) starting_.intends(change);
+    outer_.intend(&outer_, &change);
 }
 
 void ThreadedServer::send(ww_message message) {

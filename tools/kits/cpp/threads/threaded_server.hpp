@@ -44,6 +44,8 @@ class ThreadedServer {
     void run_threads();
     bool observe();
     void save(ww_save save);
+    void recovered(const ww_save& found);
+    void intend(const ww_save& change);
     void send(ww_message message);
     void apply(std::uint64_t index, ww_bytes command);
     void on_saved(std::uint64_t number);

@@ -18,53 +18,17 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include <whitewater/store.hpp>
 #include <whitewater/values.hpp>
+#include <whitewater/views.hpp>
 
 namespace ww {
-
-namespace internal {
-
-template <class Server>
-class Instance;
-
-inline ww_bytes bytes_of(std::string_view text) {
-    return {text.data(), text.size()};
-}
-
-inline std::string text_of(ww_bytes bytes) {
-    return bytes.size == 0 ? "" : std::string(static_cast<const char*>(bytes.data), bytes.size);
-}
-
-// The result refers to the data of `entry`.
-inline ww_entry entry_of(const Entry& entry) {
-    return {entry.term, static_cast<std::uint32_t>(entry.kind), entry.tag, bytes_of(entry.data)};
-}
-
-// Returns the message in the form of whitewater.h. The result points into `message.data`.
-inline ww_message message_of(const Message& message) {
-    ww_message sent{};
-    sent.struct_size = sizeof sent;
-    sent.to = message.to;
-    sent.kind = static_cast<std::uint32_t>(message.kind);
-    sent.accepted = static_cast<std::uint32_t>(message.answer);
-    sent.data = bytes_of(message.data);
-    sent.term = message.term;
-    sent.index = message.index;
-    sent.last_term = message.last_term;
-    sent.prev_index = message.prev_index;
-    sent.prev_term = message.prev_term;
-    sent.commit_index = message.commit_index;
-    sent.after_save = message.after_save;
-    return sent;
-}
-
-}  // namespace internal
 
 // The calls take effect in their order, and a crash can fall between any two. With threads, any
 // thread may call them without a lock, because only one runs at a time.
 class Host {
   public:
-    Host(ww_harness* harness, Time now) : harness_(harness), now_(now) {}
+    Host(ww_harness* harness, Time now) : harness_(harness), now_(now), store_(harness) {}
 
     // Returns the time of the latest event. With threads, use the usual clocks instead.
     Time now() const { return now_; }
@@ -112,6 +76,15 @@ class Host {
     // Ends the run with a finding that has this reason.
     void fail(const std::string& reason) { harness_->fail(harness_, reason.c_str()); }
 
+    // Ends the server's process, with files or with WW_SUPPORTS_SAVE_ERRORS. That is a finding
+    // unless the disk has given this start an error, or is damaged. With files, an exception that
+    // nobody catches, a failed assertion, abort(), and exit() are then halts, too. With threads,
+    // this doesn't return.
+    void halt(const std::string& reason) { harness_->halt(harness_, reason.c_str()); }
+
+    // Returns the calls with which a server reports its own store. REQUIRES: Start::has_files.
+    StoreChecks& store() { return store_; }
+
     // Returns the interface in C, which has the rarer calls.
     ww_harness* harness() const { return harness_; }
 
@@ -121,31 +94,13 @@ class Host {
 
     // Passes a save to Whitewater in the form of whitewater.h. The ID 0 makes the save block.
     void write(const Save& save, SaveId id) {
-        using internal::bytes_of;
-        std::vector<ww_entry> entries;
-        for (const Entry& entry : save.entries) entries.push_back(internal::entry_of(entry));
-        std::vector<ww_key> keys;
-        for (const auto& [key, value] : save.keys) keys.push_back({bytes_of(key), bytes_of(value)});
-        ww_save written{};
-        written.struct_size = sizeof written;
-        written.id = id;
-        written.term = save.term;
-        written.voted_for = save.voted_for;
-        written.first_index = save.first_index;
-        written.entries = entries.data();
-        written.entry_count = entries.size();
-        written.snapshot = {save.snapshot.index, save.snapshot.term, bytes_of(save.snapshot.state),
-                            bytes_of(save.snapshot.metadata)};
-        written.keys = keys.data();
-        written.key_count = keys.size();
-        written.keeps_log = save.keeps_log ? 1 : 0;
-        written.compact_index = save.compact_index;
-        harness_->save(harness_, &written);
+        harness_->save(harness_, internal::SaveView(save, id).get());
     }
 
     ww_harness* harness_;
     Time now_;
     SaveId last_save_ = 0;
+    StoreChecks store_;
 };
 
 }  // namespace ww

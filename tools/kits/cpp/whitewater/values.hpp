@@ -84,6 +84,9 @@ struct Start {
     std::map<std::string, std::string> options{};  // the value of each of Raft::options
     Save disk{};                                   // all that has survived
     std::uint64_t keep = 0, batch = 0;             // see Raft::obeys
+    // The server must keep its state in ww::disk_folder during this run. `disk` is then empty,
+    // except for a Raft::bootstrap_entry that the store must write first.
+    bool has_files = false;
 };
 
 enum class MessageKind : std::uint32_t {
@@ -186,6 +189,18 @@ struct Raft {
     // With threads, for a library that needs files beside its store, such as a lock. Each start of
     // a server then sees the real files, but keeps its changes in its own memory until it stops.
     bool has_files_in_memory = false;
+
+    // These are for WW_SUPPORTS_FILES, which needs threads. whitewater.h explains them.
+
+    const char* files_option = nullptr;  // its default means save(); null: each run has files
+    // The files in which the store detects a flipped bit, such as "log/*.segment".
+    const char* checked_log = nullptr;
+    const char* checked_meta = nullptr;
+    const char* checked_snapshot = nullptr;
+    const char* rot_option = nullptr;  // its default means that nothing rots; null: it always may
+
+    // For WW_SUPPORTS_SAVE_ERRORS. Its default means that an error stops the server.
+    const char* save_errors_option = nullptr;
 };
 
 }  // namespace ww

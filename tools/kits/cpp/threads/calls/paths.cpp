@@ -1,14 +1,16 @@
-// Finds the file that a call means, and opens, makes, or removes it in the server's tree of files.
+// Finds the file that a call means, and opens, makes, or removes it in the volume that has it.
 #include <poll.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
-#include <climits>
+#include <algorithm>
 #include <threads/calls/machine.hpp>
-#include <threads/calls/open_files.hpp>
+#include <threads/calls/mounts.hpp>
 #include <threads/calls/paths.hpp>
 #include <threads/calls/threading.hpp>
+#include <threads/disk/disk_volume.hpp>
 #include <threads/endings.hpp>
+#include <threads/files/open_files.hpp>
 
 namespace ww::threads {
 
@@ -26,16 +28,6 @@ struct NamedPath {
     std::string path;  // absolute
 };
 
-// Returns the working folder. It never changes, because chdir() is refused.
-const std::string& working_folder() {
-    static const std::string* const folder = [] {
-        std::string room(PATH_MAX, '\0');
-        call_kernel({SYS_getcwd, {as_argument(room.data()), PATH_MAX}});
-        return new std::string(absolute_path("/", room.data()));
-    }();
-    return *folder;
-}
-
 // Returns the absolute path that a call such as openat() means, or its error. `position` is that of
 // the argument with the folder's descriptor. The path follows that argument.
 NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
@@ -48,6 +40,23 @@ NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
     return {0, absolute_path(folder, given)};
 }
 
+// Returns what lies at the path of a call such as fstatat(). `flags` is 0 or AT_SYMLINK_NOFOLLOW.
+PathEntry entry_in(const SystemCall& call, int flags) {
+    const auto [error, path] = path_in(call);
+    return error != 0 ? failed_entry(error) : volume_of(path).look_up(path, flags);
+}
+
+// Lets a volume rename or link the two paths of a call, which follow their folders' descriptors.
+long join_paths(const SystemCall& call,
+                long (Volume::*join)(const std::string&, const std::string&)) {
+    const NamedPath from = path_in(call, 0);
+    const NamedPath to = path_in(call, 2);
+    if (from.error != 0) return from.error;
+    if (to.error != 0) return to.error;
+    Volume& volume = volume_of(from.path);
+    return &volume == &volume_of(to.path) ? (volume.*join)(from.path, to.path) : -EXDEV;
+}
+
 // Opens a device or a file of the kernel, and returns the call's result. Returns nullopt for the
 // path of an ordinary file.
 std::optional<long> open_special(const std::string& path, int flags) {
@@ -58,25 +67,9 @@ std::optional<long> open_special(const std::string& path, int flags) {
     if (special) return install(special, flags);
     // These files describe the real machine, so a run would depend on it.
     if (path.rfind("/proc/", 0) == 0 || path.rfind("/sys/", 0) == 0) return -ENOENT;
-    if (path == "/dev/null" || path == "/dev/zero") return open_entry(path, look_up(path), flags);
+    if (path == "/dev/null" || path == "/dev/zero")
+        return open_in_kernel(path, volume_of(path).look_up(path, 0), flags);
     return std::nullopt;
-}
-
-void warn_of_write(const char* name) {
-    const std::string quoted = "\"" + std::string(name) + "\"";
-    std::string warning = "the server writes the real file " + quoted +
-                          ", which no crash touches; if it holds state, use save(), and otherwise "
-                          "set has_files_in_memory";
-    if (are_files_in_memory())
-        warning = "the server writes the file " + quoted +
-                  ", which lasts only until it stops; if it holds state, use save()";
-    scheduler().harness()->warn(scheduler().harness(), warning.c_str());
-}
-
-void warn_of_real_folder(const char* name) {
-    const std::string warning = "the server makes the real folder \"" + std::string(name) +
-                                "\", which other servers and runs see; set has_files_in_memory";
-    scheduler().harness()->warn(scheduler().harness(), warning.c_str());
 }
 
 bool is_writing(int flags) {
@@ -96,8 +89,6 @@ long check_open(const PathEntry& entry, int flags) {
 
 }  // namespace
 
-// Answers openat(). Opening a file for writing causes a warning, because no simulated crash would
-// lose what the server writes there.
 long open_path(const SystemCall& call) {
     // The arguments are (folder, path, flags, mode).
     const auto [error, path] = path_in(call);
@@ -106,15 +97,16 @@ long open_path(const SystemCall& call) {
     // The C library's tmpfile() then makes a file with a name, and removes that.
     if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;
     if (const std::optional<long> result = open_special(path, flags)) return *result;
-    PathEntry entry = look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
+    Volume& volume = volume_of(path);
+    PathEntry entry = volume.look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
     if (entry.error == -ENOENT && (flags & O_CREAT) != 0)
-        entry = make_entry(path, S_IFREG | (call.integer(3) & ALLPERMS));
+        entry = volume.make_entry(path, S_IFREG | (call.integer(3) & ALLPERMS));
     else if (entry.error == 0)
         entry.error = check_open(entry, flags);
-    if (entry.error == 0 && is_writing(flags)) entry = make_writable(path);
+    if (entry.error == 0 && is_writing(flags)) entry = volume.make_writable(path);
     if (entry.error != 0) return entry.error;
-    if (is_writing(flags)) warn_of_write(call.pointer<const char>(1));
-    return open_entry(path, entry, flags);
+    if (is_writing(flags)) volume.warn_of_write(call.pointer<const char>(1));
+    return volume.open(path, entry, flags);
 }
 
 long describe_path(const SystemCall& call) {
@@ -122,59 +114,83 @@ long describe_path(const SystemCall& call) {
     const int flags = call.integer(3);
     if ((flags & AT_EMPTY_PATH) != 0 && (given == nullptr || *given == '\0'))
         return describe_descriptor({call.number, {call.arguments[0], call.arguments[2]}});
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    const PathEntry entry = look_up(path, flags & AT_SYMLINK_NOFOLLOW);
+    const PathEntry entry = entry_in(call, flags & AT_SYMLINK_NOFOLLOW);
     if (entry.error == 0) *call.pointer<struct stat>(2) = entry.status;
     return entry.error;
 }
 
+long describe_volume(const SystemCall& call) {
+    if (const long error = entry_in(call, 0).error) return error;
+    if (!is_on_mounted_disk(path_in(call).path)) refuse_call("outside of the simulated disk");
+    *call.pointer<struct statfs>(2) = description_of_disk();
+    return 0;
+}
+
 long check_access(const SystemCall& call) {
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    const PathEntry entry = look_up(path);
+    const PathEntry entry = entry_in(call, 0);
     if (entry.error != 0) return entry.error;
-    int wanted = call.integer(2);
-    if (are_files_in_memory()) wanted &= ~W_OK;  // the server can write its own copy of anything
-    if (!entry.own) return call_kernel({SYS_access, {as_argument(path.c_str()), wanted}});
-    const bool is_executable = (entry.status.st_mode & S_IXUSR) != 0;
-    return (wanted & X_OK) != 0 && !is_executable ? -EACCES : 0;
+    const int wanted = call.integer(2);
+    if (entry.own) {
+        const bool is_executable = (entry.status.st_mode & S_IXUSR) != 0;
+        return (wanted & X_OK) != 0 && !is_executable ? -EACCES : 0;
+    }
+    const std::string path = path_in(call).path;
+    const int checked = wanted & volume_of(path).real_permissions();
+    return call_kernel({SYS_access, {as_argument(path.c_str()), checked}});
 }
 
 long read_link(const SystemCall& call) {
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    const PathEntry entry = look_up(path, AT_SYMLINK_NOFOLLOW);
+    const PathEntry entry = entry_in(call, AT_SYMLINK_NOFOLLOW);
     if (entry.error != 0) return entry.error;
     if (entry.own) return -EINVAL;
+    const std::string path = path_in(call).path;
     return call_kernel(
         {SYS_readlink, {as_argument(path.c_str()), call.arguments[2], call.arguments[3]}});
+}
+
+long change_mode_of_path(const SystemCall& call) {
+    const PathEntry entry = entry_in(call, 0);
+    return entry.error != 0 ? entry.error : change_permissions(entry.own.get(), call.arguments[2]);
 }
 
 long make_folder(const SystemCall& call) {
     const auto [error, path] = path_in(call);
     if (error != 0) return error;
+    Volume& volume = volume_of(path);
     // Also warn if the folder exists, because an earlier run may have made it.
-    if (!are_files_in_memory()) warn_of_real_folder(call.pointer<const char>(1));
-    return make_entry(path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
+    volume.warn_of_folder(call.pointer<const char>(1));
+    return volume.make_entry(path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
 }
 
 long remove_path(const SystemCall& call) {
     if ((call.integer(2) & ~AT_REMOVEDIR) != 0) return -EINVAL;
     const mode_t type = call.integer(2) == AT_REMOVEDIR ? S_IFDIR : S_IFREG;
     const auto [error, path] = path_in(call);
-    return error != 0 ? error : remove_entry(path, type);
+    return error != 0 ? error : volume_of(path).remove(path, type);
 }
 
 long rename_path(const SystemCall& call) {
-    const NamedPath from = path_in(call, 0);
-    const NamedPath to = path_in(call, 2);
-    if (from.error != 0) return from.error;
-    return to.error != 0 ? to.error : rename_entry(from.path, to.path);
+    return join_paths(call, &Volume::rename);
 }
 
-long rename_in_working_folder(const SystemCall& call) {
-    return rename_path({call.number, {AT_FDCWD, call.arguments[0], AT_FDCWD, call.arguments[1]}});
+long link_path(const SystemCall& call) {
+    return join_paths(call, &Volume::link);
+}
+
+long truncate_path(const SystemCall& call) {
+    const long opened = open_path({call.number, {AT_FDCWD, call.arguments[0], O_WRONLY}});
+    if (opened < 0) return opened;
+    const long result = ask_descriptor<EINVAL>({SYS_ftruncate, {opened, call.arguments[1]}});
+    close_descriptor({SYS_close, {opened}});
+    return result;
+}
+
+long tell_working_folder(const SystemCall& call) {
+    const std::string& folder = working_folder();
+    const std::size_t size = folder.size() + 1;
+    if (size > static_cast<std::size_t>(call.arguments[1])) return -ERANGE;
+    std::copy_n(folder.c_str(), size, call.pointer<char>(0));
+    return static_cast<long>(size);
 }
 
 }  // namespace ww::threads

@@ -8,14 +8,19 @@
 
 namespace ww::threads {
 
-// These answer openat, newfstatat, faccessat, readlinkat, mkdirat, unlinkat, and renameat.
+// These answer openat, newfstatat, faccessat, readlinkat, fchmodat, mkdirat, unlinkat, renameat,
+// and linkat.
 long open_path(const SystemCall& call);
 long describe_path(const SystemCall& call);
 long check_access(const SystemCall& call);
 long read_link(const SystemCall& call);
+long change_mode_of_path(const SystemCall& call);
 long make_folder(const SystemCall& call);
 long remove_path(const SystemCall& call);
 long rename_path(const SystemCall& call);
+long link_path(const SystemCall& call);
+// Answers statfs, as if that had such a variant.
+long describe_volume(const SystemCall& call);
 
 // Answers an older call, such as mkdir, which lacks the folder in front of its path. It has `count`
 // arguments, and `flags` follow those.
@@ -27,7 +32,14 @@ long in_working_folder(const SystemCall& call) {
     return answer(newer);
 }
 
-// Answers rename, which has two paths.
-long rename_in_working_folder(const SystemCall& call);
+// Answers rename or link, which have two paths.
+template <long (*answer)(const SystemCall&)>
+long both_in_working_folder(const SystemCall& call) {
+    return answer({call.number, {AT_FDCWD, call.arguments[0], AT_FDCWD, call.arguments[1]}});
+}
+
+// These answer truncate and getcwd, with their own arguments.
+long truncate_path(const SystemCall& call);
+long tell_working_folder(const SystemCall& call);
 
 }  // namespace ww::threads

@@ -1,0 +1,48 @@
+// Describes and syncs the files of the simulated disk.
+#include <sys/syscall.h>
+
+#include <cerrno>
+#include <cstring>
+#include <threads/disk/inode.hpp>
+#include <threads/disk/syncs.hpp>
+#include <threads/endings.hpp>
+#include <whitewater/store.hpp>
+
+namespace ww::threads {
+
+struct stat Inode::status() const {
+    constexpr dev_t device = 0x7777'0000;  // neither the kit's memory nor a real disk has it
+    struct stat simulated = OwnEntry::status();
+    simulated.st_dev = device;
+    simulated.st_nlink = paths.size();
+    return simulated;
+}
+
+long Inode::sync(long call) {
+    ww_file_change change{};
+    change.kind = call == SYS_fdatasync ? WW_SYNC_DATA : WW_SYNC;
+    change.file = number();
+    return await_sync(change, relative_path(path()));
+}
+
+bool is_on_disk(const std::string& path) {
+    return path == disk_folder || is_below(path, disk_folder);
+}
+
+std::string relative_path(const std::string& path) {
+    if (path.empty()) return path;
+    return path == disk_folder ? "." : path.substr(prefix_below(disk_folder).size());
+}
+
+long checked_real_result(long result) {
+    if (result >= 0) return result;
+    for (const int error_of_server :
+         {EINVAL, EISDIR, ENOTDIR, ENOTEMPTY, EEXIST, ENAMETOOLONG, EFAULT})
+        if (result == -error_of_server) return result;
+    const std::string sentence = std::string("the real folder of its files can't be used (") +
+                                 std::strerror(static_cast<int>(-result)) +
+                                 "); WHITEWATER_FILES can name another place for it";
+    refuse(sentence.c_str());
+}
+
+}  // namespace ww::threads

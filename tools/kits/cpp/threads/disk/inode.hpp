@@ -1,0 +1,34 @@
+// A file or a folder of the simulated disk. Its contents lie in a real folder, which Whitewater
+// builds, checks, and removes.
+#pragma once
+
+#include <threads/files/volume.hpp>
+
+namespace ww::threads {
+
+class Inode final : public OwnEntry {
+  public:
+    using OwnEntry::OwnEntry;
+
+    std::string path() const override { return paths.empty() ? "" : paths.back(); }
+    struct stat status() const override;
+    long sync(long call) override;
+
+    std::vector<std::string> paths;  // one for each name, the oldest first
+    off_t length = 0;
+
+  private:
+    off_t size() const override { return length; }
+};
+
+// Returns true for ww::disk_folder, and for all paths below it.
+bool is_on_disk(const std::string& path);
+
+// Returns a path on the disk as Whitewater and the real folder have it, such as "log/1".
+std::string relative_path(const std::string& path);
+
+// Returns the result of a call in the real folder. Trouble of the real machine, such as a full
+// tmpfs, wouldn't repeat and isn't the library's fault, so it ends the run.
+long checked_real_result(long result);
+
+}  // namespace ww::threads

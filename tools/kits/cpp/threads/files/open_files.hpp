@@ -1,0 +1,67 @@
+// The descriptors of files and folders.
+#pragma once
+
+#include <sys/file.h>
+
+#include <threads/descriptor.hpp>
+#include <threads/files/volume.hpp>
+
+namespace ww::threads {
+
+// An open file or folder. It answers the calls that need none of its contents, such as flock.
+class OpenEntry : public Descriptor {
+  public:
+    OpenEntry(std::string first_path, PathEntry entry, int open_flags);
+    ~OpenEntry() override;
+
+    std::uint32_t readiness() const override;
+    bool can_be_watched() const override { return false; }
+    struct stat status() const override;
+    std::optional<long> answer(const SystemCall& call) override;
+
+    virtual std::string path() const { return entry_.own ? entry_.own->path() : first_path_; }
+
+  protected:
+    OwnEntry* own() const { return entry_.own.get(); }
+
+  private:
+    long lock(int operation);
+    bool is_locked_against(int mode) const;
+
+    std::string first_path_;
+    PathEntry entry_;
+    int lock_mode_ = LOCK_UN;
+};
+
+class OpenFolder : public OpenEntry {
+  public:
+    OpenFolder(Volume& volume, const std::string& first_path, const PathEntry& entry,
+               int open_flags)
+        : OpenEntry(first_path, entry, open_flags), volume_(volume) {}
+
+    long check_read(std::size_t /*size*/) const override { return -EISDIR; }
+    std::optional<long> answer(const SystemCall& call) override;
+
+  private:
+    long seek(const SystemCall& call);
+    long list(const SystemCall& call);
+
+    Volume& volume_;
+    std::vector<Listed> names_;
+    long position_ = 0;
+};
+
+// Opens a file whose contents and position the real kernel keeps. Returns its descriptor, or an
+// error.
+long open_in_kernel(const std::string& real_path, const PathEntry& entry, int flags);
+
+// Lets all writes fail that would reach a real file through a descriptor that is already open.
+void protect_open_real_files();
+
+// Writes the path of an open folder. Returns an error for another number, or 0.
+long find_open_folder(int number, std::string& path);
+
+// Answers chmod() for an entry. The real machine's files keep their permissions.
+long change_permissions(OwnEntry* entry, long permissions);
+
+}  // namespace ww::threads
