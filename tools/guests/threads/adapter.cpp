@@ -1,5 +1,6 @@
 // Connects the Raft of raft.hpp to Whitewater. Copy this file for a Raft of your own.
 #include <raft.hpp>
+#include <store.hpp>
 #include <transport.hpp>
 #include <whitewater.hpp>
 
@@ -41,20 +42,56 @@ example::Settings settings_of(const ww::Start& start) {
     return settings;
 }
 
-std::vector<example::Entry> log_of(const ww::Save& disk) {
-    std::vector<example::Entry> log;
-    log.reserve(disk.entries.size());
-    for (const ww::Entry& entry : disk.entries) log.push_back({entry.term, entry.data});
-    return log;
+ww::Save save_of(Number term, Number vote, Number first_index,
+                 const std::vector<example::Entry>& entries) {
+    ww::Save save{term, static_cast<ww::ServerId>(vote), first_index};
+    save.entries.reserve(entries.size());
+    for (const example::Entry& entry : entries)
+        save.entries.push_back(
+            {entry.term, entry.command,
+             entry.command.empty() ? ww::EntryKind::noop : ww::EntryKind::command});
+    return save;
 }
+
+// The Raft's disk: its own store if the option `store` is `files`, and otherwise Whitewater's.
+class Disk {
+  public:
+    Disk(ww::Host& host, const ww::Start& start) : host_(host) {
+        if (start.has_files) {
+            store_.emplace(std::filesystem::path(ww::disk_folder) / "data");
+            found_ = store_->recovered();
+            host.store().recover([&] { return save_of(found_.term, found_.vote, 1, found_.log); });
+            return;
+        }
+        found_ = {start.disk.term, start.disk.voted_for, {}};
+        found_.log.reserve(start.disk.entries.size());
+        for (const ww::Entry& entry : start.disk.entries)
+            found_.log.push_back({entry.term, entry.data});
+    }
+
+    const example::Saved& found() const { return found_; }
+
+    void save(Number term, Number vote, Number first_index,
+              const std::vector<example::Entry>& entries) {
+        const ww::Save change = save_of(term, vote, first_index, entries);
+        if (!store_) return host_.save(change);
+        host_.store().persist(change, [&] { store_->save(term, vote, first_index, entries); });
+    }
+
+  private:
+    ww::Host& host_;
+    std::optional<example::Store> store_;
+    example::Saved found_;
+};
 
 class Adapter : public ww::Server, example::Environment {
   public:
     Adapter(ww::Host& host, const ww::Start& start)
         : host_(host),
+          disk_(host, start),
           transport_(start.id),
-          raft_(settings_of(start), *this, {start.disk.term, start.disk.voted_for},
-                log_of(start.disk)) {
+          raft_(settings_of(start), *this, {disk_.found().term, disk_.found().vote},
+                disk_.found().log) {
         transport_.listen(
             [this](Number from, const auto& message) { raft_.receive(from, message); });
     }
@@ -72,18 +109,14 @@ class Adapter : public ww::Server, example::Environment {
   private:
     void save(Number term, Number vote, Number first_index,
               const std::vector<example::Entry>& entries) override {
-        ww::Save save{term, static_cast<ww::ServerId>(vote), first_index};
-        for (const example::Entry& entry : entries)
-            save.entries.push_back(
-                {entry.term, entry.command,
-                 entry.command.empty() ? ww::EntryKind::noop : ww::EntryKind::command});
-        host_.save(save);
+        disk_.save(term, vote, first_index, entries);
     }
 
     void send(Number to, const example::Message& message) override { transport_.send(to, message); }
     void apply(Number index, const std::string& command) override { host_.apply(index, command); }
 
     ww::Host& host_;
+    Disk disk_;
     example::Transport transport_;
     example::Raft raft_;
 };
@@ -91,7 +124,11 @@ class Adapter : public ww::Server, example::Environment {
 }  // namespace
 
 const ww_raft* whitewater_raft() {
-    ww::Raft raft{"threads", "1", WW_NEVER_PRE_VOTE | WW_NEVER_CHECK_QUORUM};
+    ww::Raft raft{"threads", "1", WW_NEVER_PRE_VOTE | WW_NEVER_CHECK_QUORUM | WW_SUPPORTS_FILES};
     raft.decode = decode;
+    raft.options = {{"store", "save files"}};
+    raft.files_option = "store";
+    raft.checked_log = "data/log";
+    raft.checked_meta = "data/meta";
     return ww::describe<Adapter>(raft);
 }

@@ -1,16 +1,11 @@
 // Elections and replication, as in Figure 2 of the Raft paper.
 #include <algorithm>
-#include <cstdlib>
+#include <mistakes.hpp>
 #include <raft.hpp>
 
 namespace example {
 
 namespace {
-
-bool is_planted(const std::string& mistake) {
-    static const char* const chosen = std::getenv("MISTAKE");
-    return chosen != nullptr && chosen == mistake;
-}
 
 // Lets go of the lock for a moment, as if two functions each took it.
 void allow(const std::string& race, std::unique_lock<std::mutex>& lock) {

@@ -1,7 +1,4 @@
 // A small Raft with threads and a mutex. It knows nothing of Whitewater.
-//
-// The variable MISTAKE plants a bug. Three are races, in which the lock is released too early:
-// vote_race, save_race, and append_race. The others are unsaved_vote and stale_vote.
 #pragma once
 
 #include <chrono>
