@@ -81,6 +81,8 @@ SaveStore::Wakeup FallibleStore::synced(const Synced& sync) {
         context().disk.files().return_to(before);
         waiting_ = {};
         error_ = sync;
+        context().note(sync.is_disk_full ? "its open saves have failed: the disk is full"
+                                         : "its open saves have failed: I/O error");
         context().effects->halted = last_vital_ > durable();
         return context().effects->halted ? Wakeup::none : Wakeup::unblocked;
     }
@@ -96,13 +98,7 @@ SaveStore::Failure FallibleStore::take_failure() {
     failed_ids_.push_back(ids);
     open_saves_.clear();
     first_failed_ = context().disk.take_back(durable_contents_);
-    const bool is_full = std::exchange(error_, std::nullopt)->is_disk_full;
-    const std::string saves = ids.min == ids.max
-                                  ? fmt::format("save {} has", ids.max)
-                                  : fmt::format("saves {} to {} have", ids.min, ids.max);
-    context().note(
-        fmt::format("its {} failed: {}", saves, is_full ? "the disk is full" : "I/O error"));
-    return {ids.max, is_full};
+    return {ids.max, std::exchange(error_, std::nullopt)->is_disk_full};
 }
 
 // Tells the checkers if these changes remove only entries whose save has failed. They then object

@@ -189,7 +189,7 @@ std::string event_words(const ww_event& event) {
         case WW_FILE_SYNCED:
             return fmt::format("sync {} has {}", event.id, event.peer == 0 ? "finished" : "failed");
         case WW_SAVE_FAILED:
-            return fmt::format("the open saves up to {} have failed{}", event.id,
+            return fmt::format("learns that its open saves up to {} have failed{}", event.id,
                                event.peer == 0 ? "" : ", because the disk is full");
         case WW_SHUT_DOWN:
             return "is asked to shut down";

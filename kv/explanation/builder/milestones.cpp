@@ -131,8 +131,12 @@ class Milestones {
             return RefusedStartClaim{event.seq, event.node, std::string(trace_.text(event.seq))};
         if (event.kind != Kind::sync_failed) return trace_.claim_about(event.seq);
         const Seq next = trace_.next(event.node, event.seq, [](const Record&) { return true; });
+        const bool went_on = next != 0 && trace_.event(next).kind != Kind::crash;
+        // n2 gets WW_SAVE_FAILED, so it is no mistake that it goes on. Only such a server has a
+        // line of its log in this event.
+        if (went_on && !trace_.text(event.seq).empty()) return trace_.claim_about(event.seq);
         return FailedSyncClaim{event.seq, event.node, static_cast<raft::FileId>(event.label),
-                               next != 0 && trace_.event(next).kind != Kind::crash};
+                               went_on};
     }
 
     void add_lost_bytes(const Record& crash) {

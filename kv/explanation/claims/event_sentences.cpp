@@ -87,6 +87,8 @@ const char* form_of(const EventClaim& claim) {
     const auto kind = static_cast<TraceKind>(record.kind);
     if (record.kind == sim::Kind::file_error)
         return "{node}'s save failed, because it could not write to its {text} file.";
+    if (record.kind == sim::Kind::sync_failed)
+        return "{node}'s save failed, because it could not sync its disk.";
     if (kind == TraceKind::result)
         return form_in(result_forms, static_cast<ResultWord>(record.label),
                        "{node}'s {request} ended.");

@@ -19,6 +19,7 @@ typedef struct {
     ww_harness* real;
     server* raft;
     char reaction[8];
+    bool is_silent;
     uint64_t last_save, ended_save, awaited_save;
     uint64_t last_save_of_vote; /* or of a new term */
     uint64_t on_disk;           /* the last entry there */
@@ -55,6 +56,7 @@ static void save_in_background(ww_harness* harness, const ww_save* given) {
 
 static void send_after_save(ww_harness* harness, const ww_message* given) {
     storage* disk = (storage*)harness;
+    if (disk->is_silent) return;
     ww_message message = *given;
     if (message.kind != WW_APPEND_ENTRIES && !BUG("blocks"))
         message.after_save = disk->awaited_save;
@@ -86,6 +88,7 @@ static void save_failed(storage* disk, const ww_event* event) {
         saved(disk, event->id);
         return;
     }
+    if (BUG("stays_silent")) disk->is_silent = true;
     if (strcmp(disk->reaction, "halt") == 0) {
         disk->real->halt(disk->real, event->peer == 1 ? "no space" : "I/O error");
         return;
