@@ -54,7 +54,7 @@ bool FallibleStore::skips_failed_entries(const ww_save& change) const {
            previous(first) > Index{change.snapshot.index};
 }
 
-// A save that begins between an error and WW_SAVE_FAILED fails, too, because it may continue the
+// Between an error and WW_SAVE_FAILED, each new save fails, too, because it may continue the
 // entries of those before it.
 void FallibleStore::write(const RecordedCall::Saving& saving) {
     if (error_) {

@@ -34,7 +34,7 @@ class FallibleStore final : public SimulatedStore {
     Failure take_failure() override;
 
   private:
-    // A copy of a save that isn't durable yet.
+    // A copy of a save, kept until it is durable.
     struct OpenSave {
         Token token;
         Bytes bytes;

@@ -103,7 +103,7 @@ class SimulatedStore : public SaveStore {
   protected:
     // Adds a save to the call. REQUIRES: checked() has returned it.
     virtual void record(const ww_save& whole);
-    // Begins to write a save that takes effect now.
+    // Begins to write a save, which takes effect now.
     virtual void write(const RecordedCall::Saving& saving);
     // Forgets the saves that aren't durable, and returns their IDs. REQUIRES: there are some.
     Range<std::uint64_t> give_up_open_saves();
