@@ -54,7 +54,7 @@ whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${che
 set(check ${tests}/stored/595007a6/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/595007a6 stored TIER ci COMMAND ${check})
 whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
-foreach(version version_5 version_6 version_7 version_8 version_9 version_10)
+foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
