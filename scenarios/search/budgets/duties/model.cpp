@@ -114,6 +114,7 @@ void Model::disturb_slow_servers() {
 void Model::follow(const TrackedEvent& event) {
     TrackedServer& server = event.server;
     if (event.is(Trigger::nothing)) return;
+    if (server.has_failed_save) server.disturbed_until = std::max(server.disturbed_until, now_);
     if (event.is(Trigger::sends)) return follow_sent(event);
     if (event.is(Trigger::gets)) return follow_delivered(event);
     if (event.is(Trigger::answers_client)) server.sent = answers_[event.record.peer.value] = seq_;
@@ -132,6 +133,7 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
         server.last_write_step = record.cause;
     } else if (record.kind == Kind::sync_begun) {
         server.is_dirty.at(record.label) = false;
+        server.has_failed_save = server.last_file_error + 1 == record.seq;
         if (server.syncs++ == 0) server.sync_began = now_;
     } else if (record.kind == Kind::file_call) {
         // A store may need several syncs in a row for one change.
@@ -144,7 +146,9 @@ void Model::follow_machine(const sim::Record& record, TrackedServer& server) {
     } else {
         // A failed sync ends with one of these events, in place of `file_synced` or `sync_done`.
         if (record.kind == Kind::file_error && kv::is_file_sync(record)) --server.syncs;
+        if (record.kind == Kind::file_error) server.last_file_error = record.seq;
         if (record.kind == Kind::sync_failed) {
+            server.has_failed_save = true;
             --server.syncs;
             server.is_dirty.at(record.label) = true;
         }

@@ -224,6 +224,9 @@ struct VolatileState {
     Time slow_sync_ended;  // the end of the last sync so long that a blocked server missed ticks
     sim::Seq last_write_step = 0;  // the step of its last write
     std::array<bool, raft::file_count> is_dirty{};
+    sim::Seq last_file_error = 0;
+    // n2's save of entry 7 has failed. Until its next one, nobody knows if `log` is still right.
+    bool has_failed_save = false;
 
     Time heard_leader = long_ago;
     // When it last answered its leader, which proves that it got a message.

@@ -77,7 +77,7 @@ void on_pre_vote_reply(Model& model, const TrackedEvent& event) {
                             request.has_details && request.last_term <= server.term;
     const bool is_hopeless = (request.term != 0 && request.term < server.term) ||
                              is_behind(request, server).value_or(false);
-    if (has_leader || is_hopeless)
+    if ((has_leader || is_hopeless) && !server.has_failed_save)
         model.count_case("lax_pre_votes", server,
                          {.is_neglected = event.message->answer == TrackedMessage::Answer::yes});
 }
