@@ -20,6 +20,7 @@ class ToyStore {
         std::function<void(ToyStore&)> start = &ToyStore::recover;
         std::function<void(ToyStore&)> tick{};  // each 100 ms
         std::function<void(ToyStore&, const ww_event&)> other{};
+        void (*declare)(ww_raft&) = nullptr;
     };
 
     // Only n1 follows the script.
@@ -39,6 +40,7 @@ class ToyStore {
             static_cast<ToyStore*>(store)->status(*out);
         };
         raft.crash = [](void* store) { delete static_cast<ToyStore*>(store); };
+        if (script().declare != nullptr) script().declare(raft);
         GuestRaft guest(raft);
         options.guest = &guest;
         options.raft = "toy";

@@ -263,7 +263,7 @@ TEST(Errors, InFaults) {
                                {"delay any from n1 to n2", 24, "'delay any from n1 to n2 by 30ms'"},
                                {"crash n1 before write", 22, "'before write #1'"},
                                {"crash n1 before lunch", 17, "known: write sync send"},
-                               {"disk n1", 8, "known: slow fails full rots mends"},
+                               {"disk n1", 8, "known: slow fails full rots mends loses"},
                                {"disk n1 fails truncation", 15, "known: sync write read"},
                                {"expect store of n1 = 1", 20, "known: holds lacks"},
                                {"clock n1 200ms", 10, "did you mean '+200ms'?"},

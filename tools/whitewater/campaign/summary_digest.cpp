@@ -47,6 +47,14 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
     return known;
 }
 
+// Adds a line if a damaged server has halted, because such a run passes without that server.
+void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    const auto halts = tally.exemptions.find("halted.damage");
+    if (halts == tally.exemptions.end()) return;
+    notes.push_back(fmt::format("a damaged server halted in {}, which is no failure; first {}",
+                                counted(halts->second.runs, "run"), halts->second.example.what));
+}
+
 // Adds a line for each thing that the adapter could report, with the checks that need it.
 void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string>& notes) {
     constexpr std::size_t room = 90;  // characters for the names of the checks
@@ -219,6 +227,7 @@ void Summary::add_notes(Digest& digest) const {
     if (scenario_warnings.size() > 1)
         digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
                                "; --verbose lists them");
+    add_halts_after_damage(total_, digest.notes);
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
     if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)

@@ -29,7 +29,7 @@ export interface Fault {
 
 // Faults that happen at one instant, so nothing ends them.
 const instantaneous = new Set(['heal', 'release', 'crash', 'crash_at', 'restart', 'resume', 'wipe',
-  'backup', 'restore', 'kill', 'kill_at', 'stop',
+  'backup', 'restore', 'kill', 'kill_at', 'stop', 'end_lost', 'file_missing',
   'meta_rots', 'log_rots', 'snapshot_rots', 'disk_mends', 'clock_mends', 'apply_mends', 'other']);
 
 function faultAt(run: Source, on: Seq): Fault {

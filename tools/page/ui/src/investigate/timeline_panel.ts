@@ -20,7 +20,7 @@ const icons: Record<string, Icon> = {
   crash: 'fault', pause: 'fault', resume: 'heal', recovered: 'heal', truncate: 'fault',
   disk_lost: 'fault', sync_failed: 'fault', invoke: 'client', result: 'client', converged: 'heal',
   violation: 'violation', members: 'event', transferring: 'event', replaced: 'event',
-  file_lost: 'fault', file_error: 'fault',
+  file_lost: 'fault', file_error: 'fault', file_damaged: 'fault',
 };
 
 export class TimelinePanel implements Steps {

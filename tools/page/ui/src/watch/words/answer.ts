@@ -57,7 +57,7 @@ const kinds: [string, string, string][] = [
   ['duplicate', 'link that duplicates', 'links that duplicate'],
 ];
 const families = Object.entries({
-  clock: /^clock_(?!mends)/, disk: /^disk_(?!mends)|_fails|_rots/, slow: /delay|hold/,
+  clock: /^clock_(?!mends)/, disk: /^(disk_(?!mends)|end_|file_)|_fails|_rots/, slow: /delay|hold/,
   drop: /damage/,
 });
 

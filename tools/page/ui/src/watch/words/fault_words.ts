@@ -61,6 +61,8 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
   meta_rots: [disk('has a flipped bit')],
   log_rots: [disk('has a flipped bit')],
   snapshot_rots: [disk('has a flipped bit')],
+  end_lost: [disk('loses the end of a file')],
+  file_missing: [disk('loses a file')],
   disk_mends: [diskMends],
 
   apply_slow: [
