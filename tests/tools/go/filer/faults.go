@@ -27,6 +27,31 @@ func noteFaults(*server) {
 	note("create:", errorOf(os.Create(in("new"))))
 }
 
+// noteFaultsOfFiles makes each call three times on each of some files, within one event, after the
+// scenario has broken the disk. It notes "x" for each call that fails.
+func noteFaultsOfFiles(*server) {
+	check(os.Mkdir(in("wal"), 0o700))
+	var files []*os.File
+	for _, name := range []string{"other", "wal/log", "renamed", "linked", "wal/removed"} {
+		files = append(files, create(name, 0))
+		must(files[len(files)-1].WriteString("abc"))
+	}
+	check(os.Rename(in("renamed"), in("wal/new")))
+	check(os.Link(in("linked"), in("wal/link")))
+	check(os.Link(in("linked"), in("latest")))
+	check(os.Remove(in("wal/removed")))
+	time.Sleep(time.Second)
+	marks := map[bool]string{false: ".", true: "x"}
+	for _, file := range files {
+		var writes, reads string
+		for range 3 {
+			writes += marks[errorOf(file.WriteAt([]byte("d"), 0)) != nil]
+			reads += marks[errorOf(file.ReadAt(make([]byte, 1), 0)) != nil]
+		}
+		note(file.Name(), "writes", writes, "reads", reads)
+	}
+}
+
 func recoverDespiteFaults(s *server) {
 	file, data := create("file", 0), []byte("x")
 	must(file.Write(data))
@@ -36,8 +61,9 @@ func recoverDespiteFaults(s *server) {
 
 func giveUp(s *server) {
 	note("start", s.Incarnation)
+	file := create("file", 0)
 	time.Sleep(time.Second)
-	err := errorOf(create("file", 0).WriteString("x"))
+	err := errorOf(file.WriteString("x"))
 	go note("a goroutine has survived")
 	switch os.Args[2] {
 	case "halt":

@@ -21,10 +21,10 @@ var activities = map[string]func(*server){"calls": func(s *server) { makeCalls(s
 	"metadata": noteMetadata, "waits": noteWaits, "leftovers": noteLeftovers,
 	"faults": noteFaults, "outside": changeOutside, "refused": makeRefusedCall,
 	"give-up": giveUp, "overlap": loadDuringPersist, "wrong-read": loadWrongEntry,
-	"old-term": keepOldTerm,
-	"save":     func(s *server) { s.Save(ww.Save{Term: 1}) },
-	"twice":    func(s *server) { s.Recover(nothing) },
-	"persist":  func(s *server) { check(s.Persist(ww.Save{}, func() error { return nil })) },
+	"old-term": keepOldTerm, "file-faults": noteFaultsOfFiles,
+	"save":    func(s *server) { s.Save(ww.Save{Term: 1}) },
+	"twice":   func(s *server) { s.Recover(nothing) },
+	"persist": func(s *server) { check(s.Persist(ww.Save{}, func() error { return nil })) },
 }
 
 type server struct {

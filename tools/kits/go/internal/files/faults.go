@@ -65,15 +65,14 @@ func (d *Disk) faultOf(file uint64, flag ww.DiskFaults) *ww.FileFault {
 	return nil
 }
 
-// pathsOf returns the paths below this inode that lead to a file or a folder. A file has one for
-// each link, and none if it has been removed while it is open.
+// pathsOf returns the paths that lead from this inode to a file or a folder, or "." for itself. A
+// file has one for each link, and none if it has been removed while it is open.
 func (n *inode) pathsOf(file uint64) (paths []string) {
+	if n.number == file {
+		return []string{"."}
+	}
 	for _, name := range n.listing() {
-		child := n.names[name]
-		if child.number == file {
-			paths = append(paths, name)
-		}
-		for _, below := range child.pathsOf(file) {
+		for _, below := range n.names[name].pathsOf(file) {
 			paths = append(paths, path.Join(name, below))
 		}
 	}
