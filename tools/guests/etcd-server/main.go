@@ -43,6 +43,8 @@ func main() {
 		Obeys:      ww.ObeysKeep,
 		Options:    options,
 		Operations: namesOfOperations(),
+		Checked:    checkedFiles,
+		RotOption:  "rot",
 
 		MinHeartbeatInterval:     time.Millisecond,
 		MinHeartbeatsPerElection: 5,

@@ -35,7 +35,14 @@ var options = []ww.Option{
 	{Name: "progress-interval", Values: "10m 100ms"},
 	// Whether to lower the internal batch and buffer sizes that have no flag, as etcd's tests do.
 	{Name: "private-limits", Values: "usual tiny"},
+	// Whether bits may flip in checkedFiles. This is no setting of etcd.
+	{Name: "rot", Values: "off on"},
 }
+
+// checkedFiles are the files whose records have checksums. The log also holds the term and the
+// vote. The database `db` and its copies `*.snap.db` aren't among them, because bbolt has checksums
+// only for its two meta pages.
+var checkedFiles = ww.CheckedFiles{Log: "member/wal/*.wal", Snapshot: "member/snap/*.snap"}
 
 // privateLimits count the responses that wait for a watch stream, the revisions that a late watch
 // gets at once, and the keys in one step of loading and of defragmenting the database.
