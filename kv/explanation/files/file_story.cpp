@@ -12,6 +12,7 @@
 #include "kv/explanation/builder/parts.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/files/file_words.hpp"
+#include "kv/explanation/files/state_paths.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/fault.hpp"
 
@@ -84,6 +85,7 @@ class FileHistory {
         if (has_kind(event, TraceKind::recovered)) recovery_ = event.seq;
         if (event.kind == Kind::crash) note_crash(event);
         if (event.kind == Kind::file_damaged) damage_ = event.seq;
+        if (event.kind == Kind::boot) start_before_last_ = std::exchange(last_start_, event.seq);
         // The call only begins a sync. A later event, whose cause is that call, says how it ended.
         if (event.kind == Kind::file_call && is_file_sync(event))
             loss_words_[event.seq] = "unfinished";
@@ -135,10 +137,28 @@ class FileHistory {
                !term_paths_.contains(trace_.text_of(loss.seq));
     }
 
+    // Returns true if the lost change concerns a file that holds none of the server's state.
+    bool is_beside_state(const Record& loss) const {
+        const auto [from, to] = paths_in(loss, trace_.text_of(loss.seq));
+        return !state_paths_.may_hold_state(from) && !state_paths_.may_hold_state(to);
+    }
+
+    void track_state_paths(const Record& event) {
+        if (event.kind == Kind::boot) state_paths_.note_start();
+        if (has_kind(event, TraceKind::persisting)) state_paths_.note_promise();
+        if (event.kind != Kind::file_call) return;
+        const std::string_view path = paths_in(event, trace_.text_of(event.seq)).second;
+        if (is_file_sync(event))
+            state_paths_.note_sync(path);
+        else
+            state_paths_.note_change(path);
+    }
+
     // Adds the row for one event of the server, if it is a file call, a truncation, a finished
     // save, a restart, or a crash. It also tracks what the store has reported as saved.
     void add(const Record& event) {
         if (event.kind == Kind::file_call) track_removal(event);
+        track_state_paths(event);
         // A failed sync already has the row of the call that began it. Any other failed call has
         // only its error event.
         if (event.kind == Kind::file_call ||
@@ -247,12 +267,14 @@ class FileHistory {
         for (const Record& loss : lost_)
             if (sentences.size() < most_losses &&
                 kinds.emplace(trace_.text_of(loss.seq), loss.label, loss.b).second &&
-                !is_of_scratch_file(loss) && !is_unrelated_to_term(loss))
+                !is_of_scratch_file(loss) && !is_unrelated_to_term(loss) && !is_beside_state(loss))
                 sentences.push_back({file_loss_sentence(trace_, loss), {loss.seq, loss.a}});
         if (const std::size_t others = lost_.size() - sentences.size();
             others > 0 && !sentences.empty())
             sentences.back().text +=
                 fmt::format(" It also hit {} other {}.", others, plural("change", others));
+        // If the last start was the first to meet some damage, that is the likeliest cause.
+        if (damage_ > start_before_last_) sentences.insert(sentences.begin(), damage_sentence());
         if (removal_ == 0) return sentences;
         // The removed file comes first, unless a change was lost that the store had already
         // reported as saved.
@@ -265,6 +287,12 @@ class FileHistory {
                          printable(trace_.text_of(removal_))),
              {removal_, removal_}});
         return sentences;
+    }
+
+    Sentence damage_sentence() const {
+        const std::string words =
+            sim::damage_words(trace_.records[damage_ - 1], trace_.text_of(damage_));
+        return {fmt::format("While the server was down, {}.", words), {damage_, damage_}};
     }
 
     // A series of writes to one file, which share a row.
@@ -282,6 +310,7 @@ class FileHistory {
     std::map<Seq, std::string> loss_words_;  // a word such as "torn" for each call that went wrong
     std::set<std::string_view> changed_;     // the paths changed since the latest successful save
     std::set<std::string_view> term_paths_;  // the paths changed to save the latest term or vote
+    StatePaths state_paths_;
     std::vector<FileStory::Row> rows_;
     // The changes that the latest power loss hit.
     std::vector<Record> lost_;
@@ -295,6 +324,8 @@ class FileHistory {
     Seq earlier_loss_ = 0;  // a call that an earlier crash lost
     Seq error_ = 0;
     Seq damage_ = 0;
+    Seq last_start_ = 0;
+    Seq start_before_last_ = 0;
 };
 
 }  // namespace

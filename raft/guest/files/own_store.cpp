@@ -41,6 +41,7 @@ OwnStore::OwnStore(Context& context, Applier& applier,
 
 void OwnStore::describe(ww_start& start) {
     memory_.folder->describe(start);
+    opening_ = StoreOpening({start.files, start.file_count});
     const std::span<const ww_file_fault> faults = file_faults();
     start.file_faults = faults.data();
     start.file_fault_count = faults.size();
@@ -118,6 +119,7 @@ void OwnStore::change_file(const ww_file_change& given) {
                       static_cast<FileError>(given.error)};
     if (given.error == 0 || change.is_sync()) memory_.folder->follow(change);
     if (given.error != 0) note_disk_error();
+    if (!has_recovered_) opening_.note(given);
     // After leave() or halt(), a change reaches only the real folder, and not the simulated disk.
     if (context().call.leaves) return;
     // The ticket is the adapter's number for a sync. A sync without one blocks the server.
@@ -148,7 +150,7 @@ void OwnStore::recovered(const ww_save& found) {
     if (!damage_.empty()) memory_.promises.allow_older_snapshot(found);
     if (const auto broken = memory_.promises.check(found)) {
         context().fail("storage", broken->variant,
-                       "after the restart, its store " + broken->sentence);
+                       "after the restart, its store " + broken->sentence + opening_.remark());
         // Go on only if data was lost. The checkers can judge a loss, but not corrupt contents.
         if (!std::string_view(broken->variant).starts_with("lost")) return;
     }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/guest/files/folder.hpp"
+#include "raft/guest/files/opening.hpp"
 #include "raft/guest/files/promises.hpp"
 #include "raft/guest/store.hpp"
 
@@ -91,6 +92,7 @@ class OwnStore final : public SaveStore {
     std::string damage_;  // the latest one before this start, in words; empty: none
     std::vector<FileFault> file_faults_;
     std::vector<ww_file_fault> listed_faults_;  // these point into `file_faults_`
+    StoreOpening opening_;
     ww_entry first_entry_{};
     // The functions that defer() has queued in this call.
     std::vector<std::function<void()>> deferred_;

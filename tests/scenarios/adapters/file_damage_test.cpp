@@ -51,6 +51,23 @@ TEST(FileDamage, AServerThatGoesOnIsBlamedWithTheDamage) {
     }
 }
 
+TEST(FileDamage, ALossNamesWhatHappenedWhileTheStoreOpened) {
+    const auto sentence_after = [](std::uint32_t kind, std::uint32_t error) {
+        const auto start = [=](ToyStore& store) {
+            if (store.incarnation > 1) {
+                store.report(kind, [=](ww_file_change& change) { change.error = error; });
+                std::filesystem::resize_file(store.folder / "log", 0);
+            }
+            store.recover();
+        };
+        return ToyStore::run(restart_after(""), {start, &ToyStore::append}).findings.at(0).sentence;
+    };
+    EXPECT_NE(sentence_after(WW_RESIZE, 0).find(". It had emptied 'log' while it opened"),
+              std::string::npos);
+    EXPECT_NE(sentence_after(WW_READ_FILE, WW_READ_FAILS_ONCE).find(". A read of 'log' had failed"),
+              std::string::npos);
+}
+
 TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
     const auto complaint = [](const std::string& steps) {
         const RunResult result = ToyStore::run(steps, careless);

@@ -156,6 +156,33 @@ TEST_F(FileStoryTest, ALostTermIsNotBlamedOnAnotherFile) {
     EXPECT_EQ(kv::file_story(trace).losses.size(), 1U);
 }
 
+TEST_F(FileStoryTest, ALossIsNotBlamedOnAFileThatNoSaveHasChanged) {
+    const sim::Seq folder = call(create_folder, "db");
+    const sim::Seq diary = call(write, "db/LOG");
+    const sim::Seq term = call(write, "db/3.log");
+    add({.kind = static_cast<sim::Kind>(kv::TraceKind::persisting), .term = 1});
+    const sim::Seq new_segment = call(write, "db/4.log");
+    crash(CrashStyle::losing);
+    for (const sim::Seq change : {diary, folder, term, new_segment}) lose(change);
+    std::vector<sim::Seq> blamed;
+    for (const kv::Sentence& loss : kv::file_story(trace).losses) blamed.push_back(loss.events[1]);
+    EXPECT_EQ(blamed, (std::vector{folder, term, new_segment}));
+}
+
+TEST_F(FileStoryTest, DamageComesFirstUnlessAnEarlierStartHasMetIt) {
+    add({.kind = sim::Kind::boot, .a = 1});
+    const sim::Seq change = call(write, "log");
+    crash(CrashStyle::losing);
+    lose(change);
+    add({.kind = sim::Kind::file_damaged, .a = 42, .b = 5}, "log");
+    add({.kind = sim::Kind::boot, .a = 2});
+    EXPECT_EQ(kv::file_story(trace).losses.front().text,
+              "While the server was down, bit 5 of byte 42 of 'log' flipped.");
+    crash(CrashStyle::killed);
+    add({.kind = sim::Kind::boot, .a = 3});
+    EXPECT_EQ(kv::file_story(trace).losses.front().events[1], change);
+}
+
 TEST_F(FileStoryTest, TheEndOfAProcessIsNoPowerLoss) {
     call(sync, "log");
     EXPECT_EQ(shown(crash(CrashStyle::killed)), "n1 goes down without a power loss");
