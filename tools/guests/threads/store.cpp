@@ -14,15 +14,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void require(bool has_worked, const char* call) {
-    if (!has_worked) throw std::system_error(errno, std::generic_category(), call);
+[[noreturn]] void throw_error_of(const char* call) {
+    throw std::system_error(errno, std::generic_category(), call);
 }
 
 // A stream has no sync of its own. For a folder, this makes its names durable.
 void sync_path(const fs::path& path) {
     const int descriptor = open(path.c_str(), O_RDONLY);
-    require(descriptor >= 0, "open");
-    require(fsync(descriptor) == 0, "fsync");
+    if (descriptor < 0) throw_error_of("open");
+    if (fsync(descriptor) != 0) throw_error_of("fsync");
     close(descriptor);
 }
 
@@ -30,7 +30,7 @@ std::string read_file(const fs::path& path) {
     std::string bytes(fs::file_size(path), '\0');
     std::ifstream file(path, std::ios::binary);
     file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-    require(file.good(), "read");
+    if (!file) throw_error_of("read");
     return bytes;
 }
 
@@ -40,7 +40,7 @@ void replace_file(const fs::path& path, const std::string& bytes) {
     std::ofstream file(temporary, std::ios::binary);
     file << bytes;
     file.close();
-    require(file.good(), "write");
+    if (!file) throw_error_of("write");
     sync_path(temporary);  // or the rename could reach the disk before the data
     fs::rename(temporary, path);
 }
@@ -64,7 +64,7 @@ Store::Store(const fs::path& folder) : folder_(folder) {
     replace_file(folder_ / "log", record_of_entries(1, recovered_.log));
     sync_path(folder_);
     log_.reset(std::fopen((folder_ / "log").c_str(), "ab"));
-    require(log_ != nullptr, "fopen");
+    if (!log_) throw_error_of("fopen");
 }
 
 void Store::recover_vote() {
@@ -103,12 +103,12 @@ void Store::save_vote(Number term, Number vote) {
 }
 
 void Store::append(const std::string& record) {
-    require(std::fwrite(record.data(), record.size(), 1, log_.get()) == 1, "fwrite");
+    if (std::fwrite(record.data(), record.size(), 1, log_.get()) != 1) throw_error_of("fwrite");
     // A sync saves only what has left the buffer of stdio.
     const bool flushes_late = is_planted("sync_before_flush");
-    if (!flushes_late) require(std::fflush(log_.get()) == 0, "fflush");
-    require(fdatasync(fileno(log_.get())) == 0, "fdatasync");
-    if (flushes_late) require(std::fflush(log_.get()) == 0, "fflush");
+    if (!flushes_late && std::fflush(log_.get()) != 0) throw_error_of("fflush");
+    if (fdatasync(fileno(log_.get())) != 0) throw_error_of("fdatasync");
+    if (flushes_late && std::fflush(log_.get()) != 0) throw_error_of("fflush");
 }
 
 }  // namespace example
