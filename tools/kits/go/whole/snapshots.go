@@ -2,7 +2,8 @@
 
 package whole
 
-// The sequences of observations that stand for snapshots. Whitewater knows them by these names.
+// The sequences of observations that stand for snapshots. Whitewater knows them by these names, so
+// an adapter without this kit can use them, too.
 const (
 	reportsSnapshots  = "whitewater.reports_snapshots"
 	snapshotTaken     = "whitewater.snapshot_taken"

@@ -30,6 +30,12 @@
 // The machine has one processor, its own 127.0.0.1, and the real environment variables. Its clock
 // begins in the year 2000. Loss and partitions delay a stream, and a power loss says nothing. When
 // a process ends, its peers see a reset, and may miss its last bytes.
+//
+// That model of TCP is the kit's own, so the faults of streams in whitewater.h don't apply. It has
+// no congestion control, and a dial to a server that is down waits, instead of being refused.
+// Functions named init have no disk or network. Whitewater can't see when the server applies an
+// entry. So `apply A slow` holds it back only when it answers a client, and leaves a silent
+// follower alone.
 package whole
 
 import (
