@@ -16,9 +16,9 @@ void StoreOpening::note(const ww_file_change& change) {
 
 std::string StoreOpening::remark() const {
     if (const std::string path = path_of(unreadable_); !path.empty())
-        return fmt::format(". A read of '{}' had failed while it opened", path);
+        return fmt::format(", and a read of '{}' had failed while it opened", path);
     if (const std::string path = path_of(emptied_); !path.empty())
-        return fmt::format(". It had emptied '{}' while it opened", path);
+        return fmt::format(", and it had emptied '{}' while it opened", path);
     return {};
 }
 

@@ -19,7 +19,7 @@ class StoreOpening {
 
     void note(const ww_file_change& change);
 
-    // Returns a text such as ". A read of 'log' had failed while it opened", or "".
+    // Returns a text such as ", and a read of 'log' had failed while it opened", or "".
     std::string remark() const;
 
   private:

@@ -62,10 +62,11 @@ TEST(FileDamage, ALossNamesWhatHappenedWhileTheStoreOpened) {
         };
         return ToyStore::run(restart_after(""), {start, &ToyStore::append}).findings.at(0).sentence;
     };
-    EXPECT_NE(sentence_after(WW_RESIZE, 0).find(". It had emptied 'log' while it opened"),
+    EXPECT_NE(sentence_after(WW_RESIZE, 0).find(", and it had emptied 'log' while"),
               std::string::npos);
-    EXPECT_NE(sentence_after(WW_READ_FILE, WW_READ_FAILS_ONCE).find(". A read of 'log' had failed"),
-              std::string::npos);
+    EXPECT_NE(
+        sentence_after(WW_READ_FILE, WW_READ_FAILS_ONCE).find(", and a read of 'log' had failed"),
+        std::string::npos);
 }
 
 TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
