@@ -66,6 +66,17 @@ PROBE(path_errors) {
     seen.result(rename("missing", "other"));
 }
 
+PROBE(slashes_and_dots) {
+    make_file("leaf", "");
+    seen.result(mkdir("branch/", 0700));
+    for (const char* path : {"leaf/", "leaf/../leaf", "missing/../leaf", "branch/../leaf"})
+        seen.success(open(path, O_RDONLY));
+    seen.result(open("new/", O_CREAT, 0600));
+    seen.result(unlink("leaf/"));
+    seen.result(rmdir("branch/."));
+    seen.result(rmdir("branch/"));
+}
+
 PROBE(positions_and_sizes) {
     const int file = make_file("sized", "abcdef");
     seen.result(pwrite(file, "X", 1, 1));
@@ -166,6 +177,11 @@ PROBE(description_of_the_machine) {
 PROBE(writable_mapping) {
     const int file = make_file("mapped", "x");
     seen.fact(mmap(nullptr, 1, PROT_WRITE, MAP_SHARED, file, 0) != MAP_FAILED);
+}
+
+PROBE(mapping_made_writable) {
+    const int file = make_file("protected", "x");
+    seen.result(mprotect(mmap(nullptr, 1, PROT_READ, MAP_SHARED, file, 0), 1, PROT_WRITE));
 }
 
 PROBE(symbolic_link) {

@@ -163,7 +163,7 @@ constexpr CallRow call_table[] = {
     {SYS_mmap, map_memory},
     {SYS_munmap, call_kernel},
     {SYS_madvise, call_kernel},
-    {SYS_mprotect, call_kernel},
+    {SYS_mprotect, protect_memory},
     {SYS_brk, always<0>},  // this fails, so that malloc() asks for a mapping
 
     // The process and its machine

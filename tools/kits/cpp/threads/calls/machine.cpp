@@ -19,6 +19,21 @@ namespace {
 constexpr long first_address = 0x2000'0000'0000;
 long next_address = first_address;
 
+// The beginning and the end of each shared mapping of a file. Addresses are never used again. This
+// is null until there is one, because malloc() calls mprotect(), which then must not allocate.
+std::map<long, long>* shared_mappings = nullptr;
+
+void note_shared_mapping(long address, long size) {
+    if (shared_mappings == nullptr) shared_mappings = new std::map<long, long>;
+    (*shared_mappings)[address] = address + size;
+}
+
+bool overlaps_shared_mapping(long address, long size) {
+    if (shared_mappings == nullptr) return false;
+    const auto after = shared_mappings->lower_bound(address + size);
+    return after != shared_mappings->begin() && std::prev(after)->second > address;
+}
+
 }  // namespace
 
 // Uses up the part of the heap that malloc() got before the trap was set, at a random address.
@@ -47,9 +62,18 @@ long map_memory(const SystemCall& call) {
     if ((call.integer(3) & MAP_ANONYMOUS) != 0) return call_kernel(placed);
     const std::shared_ptr<Descriptor> file = descriptor_at(call.integer(4));
     if (!file) return -EBADF;
-    if ((call.integer(3) & MAP_SHARED) != 0 && (call.integer(2) & PROT_WRITE) != 0)
+    const bool is_shared = (call.integer(3) & MAP_SHARED) != 0;
+    if (is_shared && (call.integer(2) & PROT_WRITE) != 0) refuse_call("to map a file for writing");
+    const long address = file->answer(placed).value_or(-ENODEV);
+    if (is_shared && address >= 0) note_shared_mapping(address, call.arguments[1]);
+    return address;
+}
+
+long protect_memory(const SystemCall& call) {
+    const bool allows_writes = (call.integer(2) & PROT_WRITE) != 0;
+    if (allows_writes && overlaps_shared_mapping(call.arguments[0], call.arguments[1]))
         refuse_call("to map a file for writing");
-    return file->answer(placed).value_or(-ENODEV);
+    return call_kernel(call);
 }
 
 long draw_random_bytes(const SystemCall& call) {

@@ -28,6 +28,29 @@ struct NamedPath {
     std::string path;  // absolute
 };
 
+// Returns the error of a path that goes on after something that is no folder, as in
+// "missing/../log" and "file/". absolute_path() wouldn't notice, because it resolves a path by its
+// letters.
+long check_folders_in(const std::string& folder, std::string_view given) {
+    for (std::size_t slash = given.find('/', 1); slash != std::string_view::npos;
+         slash = given.find('/', slash + 1)) {
+        const std::string_view rest = given.substr(slash + 1);
+        const std::string_view next = rest.substr(0, rest.find('/'));
+        if (!rest.empty() && next != "." && next != "..") continue;
+        const std::string path = absolute_path(folder, given.substr(0, slash));
+        const PathEntry entry = volume_of(path).look_up(path, 0);
+        if (entry.error == 0 && !entry.is_folder()) return -ENOTDIR;
+        if (entry.error != 0 && !rest.empty()) return entry.error;  // mkdir() may make "new/"
+    }
+    return 0;
+}
+
+// REQUIRES: path_in() has found no error.
+bool path_ends_with(const SystemCall& call, std::string_view end) {
+    const std::string_view given = call.pointer<const char>(1);
+    return given.size() >= end.size() && given.substr(given.size() - end.size()) == end;
+}
+
 // Returns the absolute path that a call such as openat() means, or its error. `position` is that of
 // the argument with the folder's descriptor. The path follows that argument.
 NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
@@ -37,7 +60,7 @@ NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
     std::string folder = working_folder();
     if (given.front() != '/' && call.integer(position) != AT_FDCWD)
         if (const long error = find_open_folder(call.integer(position), folder)) return {error, ""};
-    return {0, absolute_path(folder, given)};
+    return {check_folders_in(folder, given), absolute_path(folder, given)};
 }
 
 // Returns what lies at the path of a call such as fstatat(). `flags` is 0 or AT_SYMLINK_NOFOLLOW.
@@ -97,6 +120,7 @@ long open_path(const SystemCall& call) {
     // The C library's tmpfile() then makes a file with a name, and removes that.
     if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;
     if (const std::optional<long> result = open_special(path, flags)) return *result;
+    if ((flags & O_CREAT) != 0 && path_ends_with(call, "/")) return -EISDIR;
     Volume& volume = volume_of(path);
     PathEntry entry = volume.look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
     if (entry.error == -ENOENT && (flags & O_CREAT) != 0)
@@ -166,7 +190,9 @@ long remove_path(const SystemCall& call) {
     if ((call.integer(2) & ~AT_REMOVEDIR) != 0) return -EINVAL;
     const mode_t type = call.integer(2) == AT_REMOVEDIR ? S_IFDIR : S_IFREG;
     const auto [error, path] = path_in(call);
-    return error != 0 ? error : volume_of(path).remove(path, type);
+    if (error != 0) return error;
+    if (type == S_IFDIR && path_ends_with(call, "/.")) return -EINVAL;
+    return volume_of(path).remove(path, type);
 }
 
 long rename_path(const SystemCall& call) {
