@@ -11,6 +11,7 @@
 #include "raft/consensus.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check_failure.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -65,6 +66,17 @@ std::string problem_with_options(const ww_raft& raft) {
 bool has_checked_files(const ww_raft& raft) {
     return !words_in(raft.checked_log).empty() || !words_in(raft.checked_meta).empty() ||
            !words_in(raft.checked_snapshot).empty();
+}
+
+std::string problem_with_patterns(const ww_raft& raft) {
+    for (const char* patterns : {raft.checked_log, raft.checked_meta, raft.checked_snapshot})
+        for (const std::string& pattern : words_in(patterns))
+            if (pattern.starts_with('/') || pattern.starts_with("./"))
+                return fmt::format(
+                    "the checked file '{}' must begin with a name in the server's folder, as in "
+                    "'data/*.log'",
+                    printable(pattern));
+    return {};
 }
 
 std::string problem_with_storage(const ww_raft& raft) {
@@ -180,7 +192,7 @@ std::string Adapter::problem_with(const ww_raft* given) {
         given->crash == nullptr)
         return "ww_raft needs the functions start, step, status, and crash";
     for (const auto check : {problem_with_switches, problem_with_quorums, problem_with_storage,
-                             problem_with_options, problem_with_own_state})
+                             problem_with_patterns, problem_with_options, problem_with_own_state})
         if (std::string problem = check(complete(*given)); !problem.empty()) return problem;
     return {};
 }

@@ -18,6 +18,7 @@
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/audit_order.hpp"
 #include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/observers/checked_files.hpp"
 #include "scenarios/runner/observers/failed_checks.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
 #include "scenarios/runner/observers/figures.hpp"
@@ -358,6 +359,9 @@ class Run {
         result_.figures.records = cluster_.world().recorder().last();
         result_.figures.asked = features_.asked();
         result_.figures.worked = features_.worked();
+        if (options_.guest != nullptr)
+            result_.figures.worked.merge(matched_checked_fields(
+                options_.guest->checked_files(), cluster_.world(), cluster_.servers()));
         result_.seed = options_.seed;
         result_.raft = options_.raft;
         result_.fingerprint = cluster_.world().recorder().fingerprint();

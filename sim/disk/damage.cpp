@@ -43,6 +43,10 @@ std::vector<FileTree::PathEntry> files_matching(const FileTree& files,
     return found;
 }
 
+bool is_selected(const FileTree::PathEntry& file, const DiskRots& rot) {
+    return rot.files.is_empty() || matches_pattern(file.path, rot.files.c_str());
+}
+
 std::string_view folder_in(std::string_view path) {
     return path.substr(0, path.rfind('/') + 1);
 }
@@ -53,7 +57,7 @@ std::vector<DamageTarget> targets_of_flip(const OwnFiles& disk, const DiskRots& 
     const auto files = files_matching(disk.record.files(), checked.at(rot.area));
     std::vector<DamageTarget> targets;
     for (const FileTree::PathEntry& file : files) {
-        if (!rot.files.is_empty() && !matches_pattern(file.path, rot.files.c_str())) continue;
+        if (!is_selected(file, rot)) continue;
         std::vector<FileNumber> siblings;
         for (const FileTree::PathEntry& other : files)
             if (other.number != file.number && folder_in(other.path) == folder_in(file.path))
@@ -192,8 +196,14 @@ std::string World::why_undamaged(NodeId id, const DiskRots& rot) const {
                            rot.area == Area::end ? " with data" : "", files);
     const CheckedFiles& checked = state_->settings.checked_files;
     if (!checked.contains(rot.area)) return "the adapter declares no checked files of that kind";
+    const std::string patterns = printable(fmt::to_string(fmt::join(checked.at(rot.area), " ")));
+    const auto matching = files_matching(host.files->record.files(), checked.at(rot.area));
+    if (std::none_of(matching.begin(), matching.end(),
+                     [&rot](const FileTree::PathEntry& file) { return is_selected(file, rot); }))
+        return fmt::format("{} had no such file among the checked ones, '{}'; {}", name, patterns,
+                           files);
     return fmt::format("{} had no bytes in '{}' that a later write shows to be whole; {}", name,
-                       printable(fmt::to_string(fmt::join(checked.at(rot.area), " "))), files);
+                       patterns, files);
 }
 
 }  // namespace whitewater::sim

@@ -290,9 +290,12 @@ class FileHistory {
     }
 
     Sentence damage_sentence() const {
-        const std::string words =
-            sim::damage_words(trace_.records[damage_ - 1], trace_.text_of(damage_));
-        return {fmt::format("While the server was down, {}.", words), {damage_, damage_}};
+        const Record& damage = trace_.records[damage_ - 1];
+        std::string text = fmt::format("While the server was down, {}.",
+                                       sim::damage_words(damage, trace_.text_of(damage_)));
+        if (sim::FileDamage::Kind{damage.label} != sim::FileDamage::Kind::bit)
+            text += " Few stores promise to notice that.";
+        return {text, {damage_, damage_}};
     }
 
     // A series of writes to one file, which share a row.

@@ -71,7 +71,8 @@ std::span<const ww_file_fault> OwnStore::file_faults() {
 
 void OwnStore::save(const ww_save& change) {
     checked(change);
-    check_failed(__FILE__, __LINE__, "a server with files calls intend() and settle() instead");
+    check_failed(__FILE__, __LINE__,
+                 "a server with files calls intend() and settle() instead, or its kit's persist()");
 }
 
 // -- Order ----------------------------------------------------------------------------------------

@@ -76,6 +76,9 @@ TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
     };
     EXPECT_TRUE(complaint(restart_after("disk n1 loses file \"*.wal\""))
                     .ends_with("n1 had no such file; its files are 'log'"));
+    EXPECT_NE(complaint(restart_after("disk n1 rots log in \"*.wal\""))
+                  .find("n1 had no such file among the checked ones, 'log'"),
+              std::string::npos);
     EXPECT_TRUE(complaint("wait 350ms\ndisk n1 rots log\n").ends_with("add 'crash' and 'restart'"));
     EXPECT_TRUE(complaint(restart_after("disk n1 rots meta")).ends_with("files of that kind"));
     EXPECT_NE(complaint(restart_after("disk n1 rots log in \"wal\"")).find("had no bytes in"),

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/observers/checked_files.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
 
 namespace whitewater::tools {
@@ -147,6 +148,8 @@ class UntriedList {
         if (declared_.is_whole) add_if_no_states_were_compared();
         if (declared_.is_whole) add_undeclared();
         for (const DeclarableFeature& feature : declarable_features) add_if_untried(feature);
+        for (const scenarios::CheckedField& field : scenarios::checked_fields)
+            add_if_unmatched(field.name);
         add_named("requests", used::request_prefix);
         add_named("operations", used::operation_prefix);
         return std::move(list_);
@@ -208,6 +211,15 @@ class UntriedList {
         list_.push_back({std::string(feature.name), std::string(feature.noun),
                          fmt::format("{}{}, although {} supports {}; {}", feature.fact, sample(),
                                      owner, object, remedy_for(feature))});
+    }
+
+    // Only a search flips bits by itself. A written `rots` that meets nothing has its own warning.
+    void add_if_unmatched(std::string_view field) {
+        if (!evidence_.is_swarm || !has_worked(used::files) || !is_untried(field)) return;
+        list_.push_back({std::string(field), fmt::format("rot in {}", field),
+                         fmt::format("no server was seen to restart with a file that matches {}; "
+                                     "check that pattern, or run more seeds",
+                                     field)});
     }
 
     // Adds one item for all requests, or for all operations, that no server got. `id` is the plural
@@ -274,6 +286,8 @@ DeclaredFeatures features_declared_by(const scenarios::GuestRaft* guest) {
         if ((visible_flags(guest) & feature.flag) != 0) declared.names.emplace_back(feature.name);
     if (guest == nullptr) return declared;
     add_requests_and_operations(guest->adapter(), declared.names);
+    for (const scenarios::CheckedField& field : scenarios::checked_fields)
+        if (guest->checked_files().contains(field.area)) declared.names.emplace_back(field.name);
     declared.is_whole = guest->adapter().supports(WW_HIDDEN_LOG);
     declared.files_option = option_for_files(guest->adapter());
     declared.lab_part = scenarios::declared_lab_part(*guest);
