@@ -89,10 +89,16 @@ void Store::recover_log() {
         throw std::runtime_error("log is damaged");
 }
 
+// An exception must not reach the Raft. It would release the Raft's lock on its way, and before the
+// process ends, another thread could acknowledge the entries that are only in memory.
 void Store::save(Number term, Number vote, Number first_index, const std::vector<Entry>& entries) {
     const std::lock_guard<std::mutex> lock(mutex_);
-    if (term != term_ || vote != vote_) save_vote(term, vote);
-    if (first_index != 0) append(record_of_entries(first_index, entries));
+    try {
+        if (term != term_ || vote != vote_) save_vote(term, vote);
+        if (first_index != 0) append(record_of_entries(first_index, entries));
+    } catch (const std::exception&) {
+        std::terminate();
+    }
 }
 
 void Store::save_vote(Number term, Number vote) {

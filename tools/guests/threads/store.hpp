@@ -3,7 +3,7 @@
 // `meta` has one record with the term and the vote. `log` has one record for each append, and a
 // later record replaces the entries from its first index on. Each record has a checksum.
 //
-// Each function throws after an error, and the process must then end. A second sync would succeed
+// After an error, the constructor throws, and save() ends the process. A second sync would succeed
 // without saving anything, because Linux marks the pages that it couldn't write as clean.
 #pragma once
 
