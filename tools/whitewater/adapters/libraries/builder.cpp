@@ -51,9 +51,11 @@ std::optional<std::uint64_t> hash_of_sources(const LibraryManifest& manifest,
     if (!manifest.is_shipped() || !request.checkout.empty()) return std::nullopt;
     if (!request.version.empty() && !is_exact_version(request.version)) return std::nullopt;
     if (request.version.ends_with("-SNAPSHOT")) return std::nullopt;  // `mvn install` replaces it
-    const std::uint64_t files =
-        combine(hash_of_tree(manifest.folder), hash_of_tree(manifest.builder.parent_path()));
-    return hash_text(without_v(request.version), files);
+    // libraft's builder lies in its adapter's folder, and combine() of two equal hashes is always
+    // the same. So the version is hashed between the two.
+    const std::uint64_t adapter =
+        hash_text(without_v(request.version), hash_of_tree(manifest.folder));
+    return combine(adapter, hash_of_tree(manifest.builder.parent_path()));
 }
 
 std::string builder_command(const LibraryManifest& manifest,
