@@ -359,9 +359,7 @@ class Run {
         result_.figures.records = cluster_.world().recorder().last();
         result_.figures.asked = features_.asked();
         result_.figures.worked = features_.worked();
-        if (options_.guest != nullptr)
-            result_.figures.worked.merge(matched_checked_fields(
-                options_.guest->checked_files(), cluster_.world(), cluster_.servers()));
+        result_.figures.worked.merge(matched_checked_fields(options_.guest, cluster_));
         result_.seed = options_.seed;
         result_.raft = options_.raft;
         result_.fingerprint = cluster_.world().recorder().fingerprint();

@@ -18,13 +18,14 @@ bool has_matching_file(const sim::FileTree& files, const std::vector<std::string
 
 }  // namespace
 
-std::set<std::string> matched_checked_fields(const sim::CheckedFiles& checked,
-                                             const sim::World& world, NodeSet servers) {
+std::set<std::string> matched_checked_fields(const GuestRaft* guest, const kv::Cluster& cluster) {
+    if (guest == nullptr) return {};
+    const sim::CheckedFiles checked = guest->checked_files();
     std::set<std::string> names;
     for (const CheckedField& field : checked_fields) {
         if (!checked.contains(field.area)) continue;
-        for (const NodeId server : servers) {
-            const sim::FileTree* const files = world.files_at_start(server);
+        for (const NodeId server : cluster.servers()) {
+            const sim::FileTree* const files = cluster.world().files_at_start(server);
             if (files != nullptr && has_matching_file(*files, checked.at(field.area)))
                 names.emplace(field.name);
         }

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "sim/world.hpp"
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -23,8 +24,8 @@ inline constexpr std::array checked_fields = {
     CheckedField{DiskRots::Area::snapshot, "checked_snapshot"},
 };
 
-// Returns the names of the fields that match a file which one of these servers had at a start.
-std::set<std::string> matched_checked_fields(const sim::CheckedFiles& checked,
-                                             const sim::World& world, NodeSet servers);
+// Returns the names of the fields that match a file which some server had at a start. `guest`
+// may be null.
+std::set<std::string> matched_checked_fields(const GuestRaft* guest, const kv::Cluster& cluster);
 
 }  // namespace whitewater::scenarios

@@ -81,7 +81,7 @@ TEST(FileDamage, AStepThatMeetsNothingSaysWhy) {
               std::string::npos);
     EXPECT_TRUE(complaint("wait 350ms\ndisk n1 rots log\n").ends_with("add 'crash' and 'restart'"));
     EXPECT_TRUE(complaint(restart_after("disk n1 rots meta")).ends_with("files of that kind"));
-    EXPECT_NE(complaint(restart_after("disk n1 rots log in \"wal\"")).find("had no bytes in"),
+    EXPECT_NE(complaint("wait 150ms\ndisk n1 rots log\ncrash n1\n").find("had no bytes in"),
               std::string::npos);
 }
 
