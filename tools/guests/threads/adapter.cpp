@@ -1,6 +1,6 @@
 // Connects the Raft of raft.hpp to Whitewater. Copy this file for a Raft of your own.
+#include <file_store.hpp>
 #include <raft.hpp>
-#include <store.hpp>
 #include <transport.hpp>
 #include <whitewater.hpp>
 

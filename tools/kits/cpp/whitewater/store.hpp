@@ -112,7 +112,7 @@ class StoreChecks {
         });
         found = read();
         error = nullptr;
-        return std::optional<Entry>(found);  // a copy, because `end` still reads `found`
+        return {found};  // a copy, because `end` still reads `found`
     }
 
   private:

@@ -2,10 +2,10 @@
 #include <fcntl.h>
 #include <unistd.h>
 
+#include <file_store.hpp>
 #include <fstream>
 #include <mistakes.hpp>
 #include <records.hpp>
-#include <store.hpp>
 #include <system_error>
 
 namespace example {
