@@ -16,7 +16,7 @@ using raft::guest::view_of;
 const char* const version_2 = R"(
 assert read() == b"H" + pack((1, 11))
 write("H", 1, "mine", "2.0", 1024, 4, 0, 0, 2, 5, 20, [("storage", "sync async")], [(4, 3, 2)])
-since_version_3 = (0, 0, 0, 0, "", [], 0, 0, 14)
+since_version_3 = (0, 0, 0, 0, "", [], 0, 0, 14, [])
 assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, *since_version_3)))
 write("D")
 read()

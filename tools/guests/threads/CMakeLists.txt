@@ -4,5 +4,6 @@ project(threads LANGUAGES CXX)
 
 find_package(whitewater-kit REQUIRED)
 find_path(ASIO_INCLUDE asio.hpp REQUIRED)  # in Debian: libasio-dev
-whitewater_add_adapter(adapter THREADS adapter.cpp file_store.cpp raft.cpp records.cpp transport.cpp)
+whitewater_add_adapter(adapter THREADS
+  adapter.cpp file_store.cpp raft.cpp records.cpp transport.cpp)
 target_include_directories(adapter PRIVATE . ${ASIO_INCLUDE})

@@ -86,7 +86,7 @@ bool DiskFaults::is_full() const {
     return (faults_[0].flags & WW_DISK_IS_FULL) != 0 && !internal::is_inspecting_store;
 }
 
-bool DiskFaults::fail_if_full(ww_file_change change) {
+bool DiskFaults::fail_if_full(ww_file_change change) const {
     if (is_full()) report_failure(change, WW_DISK_IS_FULL);
     return is_full();
 }

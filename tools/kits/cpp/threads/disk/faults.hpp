@@ -27,7 +27,7 @@ class DiskFaults {
 
     bool is_full() const;
     // Returns true if the disk is full, and then reports the call as failed.
-    bool fail_if_full(ww_file_change change);
+    bool fail_if_full(ww_file_change change) const;
     // Returns how many bytes of a write fit. `room` of them lie within the file, which is negative
     // if the write begins after the file's end.
     long bytes_that_fit(long size, long room);
