@@ -4,6 +4,7 @@
 
 #include "server.h"
 
+/* NOLINTNEXTLINE(readability-function-size): libraft fixes the parameters */
 static int load(struct raft_io *io, raft_term *term, raft_id *voted_for,
                 struct raft_snapshot **snapshot, raft_index *first_index,
                 struct raft_entry *entries[], size_t *count) {
@@ -41,6 +42,7 @@ static int set_vote(struct raft_io *io, raft_id id) {
     return 0;
 }
 
+/* NOLINTNEXTLINE(readability-function-size): libraft fixes the parameters */
 static int append(struct raft_io *io, struct raft_io_append *request,
                   const struct raft_entry entries[], unsigned count, raft_io_append_cb done) {
     static const uint32_t kinds[] = {

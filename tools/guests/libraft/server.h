@@ -46,6 +46,7 @@ typedef struct {
 } server;
 
 static struct raft_buffer copy_of(ww_bytes bytes) {
+    /* NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.*): glibc lacks memcpy_s */
     void *copy = memcpy(raft_malloc(bytes.size), bytes.data, bytes.size);
     return (struct raft_buffer){.base = copy, .len = bytes.size};
 }
@@ -54,6 +55,7 @@ static struct raft_buffer copy_of(ww_bytes bytes) {
 static void *scratch(server *self, size_t size) {
     if (size > self->scratch_size)
         self->scratch = raft_realloc(self->scratch, self->scratch_size = size);
+    /* NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.*): glibc lacks memset_s */
     return memset(self->scratch, 0, size);
 }
 

@@ -54,7 +54,7 @@ bool has_intact_record(std::string_view bytes) {
 
 }  // namespace
 
-Store::Store(const fs::path& folder) : folder_(folder) {
+Store::Store(fs::path folder) : folder_(std::move(folder)) {
     fs::create_directory(folder_);
     sync_path(folder_.parent_path());
     if (fs::exists(folder_ / "meta")) recover_vote();

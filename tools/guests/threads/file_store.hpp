@@ -24,7 +24,7 @@ struct Saved {
 class Store {
   public:
     // Creates or recovers the store in a folder whose parent exists.
-    explicit Store(const std::filesystem::path& folder);
+    explicit Store(std::filesystem::path folder);
 
     // Returns what the constructor has found, which is durable.
     const Saved& recovered() const { return recovered_; }

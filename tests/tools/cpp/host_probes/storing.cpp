@@ -82,8 +82,8 @@ class Storing : public ww::Server {
         } else if (is_chosen("address")) {
             std::printf("the heap is at %p\n", std::malloc(1'000));
         } else if (is_chosen("right_entry") || is_chosen("wrong_entry")) {
-            const ww::Entry entry{is_chosen("right_entry") ? 1U : 2U, "", ww::EntryKind::noop};
-            host_.store().load(1, [&] { return entry; });
+            const ww::Term term = is_chosen("right_entry") ? 1 : 2;
+            host_.store().load(1, [&] { return ww::Entry{term, "", ww::EntryKind::noop}; });
         } else {
             end_process(host_);
         }
