@@ -39,7 +39,7 @@ void mount_disk(const ww_start& start) {
 }
 
 bool is_on_mounted_disk(const std::string& path) {
-    return mounts().disk != nullptr && is_on_disk(path);
+    return mounts().disk != nullptr && (path == disk_folder || is_below(path, disk_folder));
 }
 
 Volume& volume_of(const std::string& path) {

@@ -63,10 +63,10 @@ NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
     return {check_folders_in(folder, given), absolute_path(folder, given)};
 }
 
-// Returns what lies at the path of a call such as fstatat(). `flags` is 0 or AT_SYMLINK_NOFOLLOW.
-PathEntry entry_in(const SystemCall& call, int flags) {
-    const auto [error, path] = path_in(call);
-    return error != 0 ? failed_entry(error) : volume_of(path).look_up(path, flags);
+// Returns what lies at a result of path_in(), or its error. `flags` is 0 or AT_SYMLINK_NOFOLLOW.
+PathEntry entry_at(const NamedPath& named, int flags) {
+    if (named.error != 0) return failed_entry(named.error);
+    return volume_of(named.path).look_up(named.path, flags);
 }
 
 // Lets a volume rename or link the two paths of a call, which follow their folders' descriptors.
@@ -138,42 +138,43 @@ long describe_path(const SystemCall& call) {
     const int flags = call.integer(3);
     if ((flags & AT_EMPTY_PATH) != 0 && (given == nullptr || *given == '\0'))
         return describe_descriptor({call.number, {call.arguments[0], call.arguments[2]}});
-    const PathEntry entry = entry_in(call, flags & AT_SYMLINK_NOFOLLOW);
+    const PathEntry entry = entry_at(path_in(call), flags & AT_SYMLINK_NOFOLLOW);
     if (entry.error == 0) *call.pointer<struct stat>(2) = entry.status;
     return entry.error;
 }
 
 long describe_volume(const SystemCall& call) {
-    if (const long error = entry_in(call, 0).error) return error;
-    if (!is_on_mounted_disk(path_in(call).path)) refuse_call("outside of the simulated disk");
+    const NamedPath named = path_in(call);
+    if (const long error = entry_at(named, 0).error) return error;
+    if (!is_on_mounted_disk(named.path)) refuse_call("outside of the simulated disk");
     *call.pointer<struct statfs>(2) = description_of_disk();
     return 0;
 }
 
 long check_access(const SystemCall& call) {
-    const PathEntry entry = entry_in(call, 0);
+    const NamedPath named = path_in(call);
+    const PathEntry entry = entry_at(named, 0);
     if (entry.error != 0) return entry.error;
     const int wanted = call.integer(2);
     if (entry.own) {
         const bool is_executable = (entry.status.st_mode & S_IXUSR) != 0;
         return (wanted & X_OK) != 0 && !is_executable ? -EACCES : 0;
     }
-    const std::string path = path_in(call).path;
-    const int checked = wanted & volume_of(path).real_permissions();
-    return call_kernel({SYS_access, {as_argument(path.c_str()), checked}});
+    const int checked = wanted & volume_of(named.path).real_permissions();
+    return call_kernel({SYS_access, {as_argument(named.path.c_str()), checked}});
 }
 
 long read_link(const SystemCall& call) {
-    const PathEntry entry = entry_in(call, AT_SYMLINK_NOFOLLOW);
+    const NamedPath named = path_in(call);
+    const PathEntry entry = entry_at(named, AT_SYMLINK_NOFOLLOW);
     if (entry.error != 0) return entry.error;
     if (entry.own) return -EINVAL;
-    const std::string path = path_in(call).path;
     return call_kernel(
-        {SYS_readlink, {as_argument(path.c_str()), call.arguments[2], call.arguments[3]}});
+        {SYS_readlink, {as_argument(named.path.c_str()), call.arguments[2], call.arguments[3]}});
 }
 
 long change_mode_of_path(const SystemCall& call) {
-    const PathEntry entry = entry_in(call, 0);
+    const PathEntry entry = entry_at(path_in(call), 0);
     return entry.error != 0 ? entry.error : change_permissions(entry.own.get(), call.arguments[2]);
 }
 

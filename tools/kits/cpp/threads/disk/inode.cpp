@@ -25,10 +25,6 @@ long Inode::sync(long call) {
     return await_sync(change, relative_path(path()));
 }
 
-bool is_on_disk(const std::string& path) {
-    return path == disk_folder || is_below(path, disk_folder);
-}
-
 std::string relative_path(const std::string& path) {
     if (path.empty()) return path;
     return path == disk_folder ? "." : path.substr(prefix_below(disk_folder).size());

@@ -21,9 +21,6 @@ class Inode final : public OwnEntry {
     off_t size() const override { return length; }
 };
 
-// Returns true for ww::disk_folder, and for all paths below it.
-bool is_on_disk(const std::string& path);
-
 // Returns a path on the disk as Whitewater and the real folder have it, such as "log/1".
 std::string relative_path(const std::string& path);
 
