@@ -108,6 +108,9 @@ struct Settings {
     // §6.4: followers serve reads, as those in `learners` always do. REQUIRES for both: each start
     // has another `incarnation`.
     Switch follower_reads = Switch::off;
+    // Only for other Rafts; see ww_start.
+    bool mixes_versions = false;
+    bool forces_cluster = false;
 };
 
 }  // namespace whitewater::raft

@@ -53,6 +53,8 @@ ww_start start_from_settings(const Context& context) {
     start.stall_ppm = static_cast<std::uint32_t>(settings.stalls.ppm);
     start.longest_stall_us = static_cast<std::uint64_t>(settings.longest_stall.us);
     start.snapshot_every = settings.snapshot_every;
+    start.mixes_versions = settings.mixes_versions ? 1 : 0;
+    start.forces_cluster = settings.forces_cluster ? 1 : 0;
     return start;
 }
 

@@ -90,6 +90,7 @@ void write_start(FrameWriter& out, const ww_start& from) {
     }
     out.numbers({from.next_file, from.disk_faults, from.snapshot_every});
     write_file_faults(out, {from.file_faults, from.file_fault_count});
+    out.numbers({from.mixes_versions, from.forces_cluster});
 }
 
 // The bytes stay valid until the next call.

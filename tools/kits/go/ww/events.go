@@ -72,6 +72,12 @@ type Start struct {
 	NextFile uint64 // the number for the next file or folder that is created
 
 	SnapshotEvery uint64 // with HiddenLog, take a snapshot after this many entries; 0: never
+
+	// MixesVersions says that two versions of the adapter meet in this run. Messages and saves
+	// should then be in the library's own format.
+	MixesVersions bool
+	// ForcesCluster asks this server to become the only voter of a new cluster before it starts.
+	ForcesCluster bool
 }
 
 // EventKind says what has happened to a server, and which fields of the Event tell more.

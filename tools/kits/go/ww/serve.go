@@ -59,6 +59,7 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 			h.diskFaults = DiskFaults(in.number())
 			from.SnapshotEvery = in.number()
 			h.fileFaults = in.fileFaults()
+			from.MixesVersions, from.ForcesCluster = in.flag(), in.flag()
 			servers[number] = start(h, from)
 			h.finish(servers[number].Status())
 		case 'E':
