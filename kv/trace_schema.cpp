@@ -108,6 +108,8 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(from_position, "from_position");
     add(progress, "progress", Type::flag);
     add(read_arrived, "read_arrived");
+    add(old_version, "old_version", Type::flag);
+    add(new_version, "new_version", Type::flag);
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");
@@ -180,7 +182,7 @@ sim::Schema trace_schema() {
           "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"}},
         {"request",
          {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot",
-          "operation"}},
+          "operation", "upgrade", "downgrade", "restart"}},
         {"outcome",
          {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired",
           "unknown"}},

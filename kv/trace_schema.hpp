@@ -109,6 +109,9 @@ enum class TraceDetail : std::uint8_t {
     progress,
     // more of `read_served`
     read_arrived,
+    // of a server's `boot`, in a run with two versions of the Raft
+    old_version,
+    new_version,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal
@@ -170,7 +173,24 @@ enum class RequestKind : std::uint8_t {
     members,
     snapshot,
     operation,  // that a guest has declared; the text is its step
+    // The text of these is their step, too.
+    upgrade,
+    downgrade,
+    restart,  // with other settings
 };
+
+// Returns true for the request of a step that stops servers, and starts them again.
+inline bool is_planned_restart(const sim::Record& event) {
+    const RequestKind kind{event.label};
+    return has_kind(event, TraceKind::requested) && kind >= RequestKind::upgrade &&
+           kind <= RequestKind::restart;
+}
+
+// Returns "old" or "new" for the details of a server's `boot`; "" in a run with only one version.
+inline std::string_view version_in(sim::Details details) {
+    if (details.find(TraceDetail::old_version)) return "old";
+    return details.find(TraceDetail::new_version) ? "new" : "";
+}
 
 // Returns the label of a `step` event, or nullopt for any other event.
 constexpr std::optional<StepKind> step_kind(const sim::Record& event) {

@@ -111,6 +111,7 @@ struct Settings {
     // Only for other Rafts; see ww_start.
     bool mixes_versions = false;
     bool forces_cluster = false;
+    bool runs_old_version = false;  // only if the run mixes versions
 };
 
 }  // namespace whitewater::raft

@@ -27,6 +27,14 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     return world;
 }
 
+// Adds a server's version to its `boot`, which is the last event.
+void note_version(const raft::Settings& settings, sim::Recorder& recorder) {
+    sim::DetailList details;
+    details.add(settings.runs_old_version ? TraceDetail::old_version : TraceDetail::new_version,
+                true);
+    recorder.annotate(details.view());
+}
+
 }  // namespace
 
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
@@ -76,7 +84,7 @@ Cluster::~Cluster() {
 }
 
 void Cluster::add_server(NodeId id) {
-    raft::Settings raft = settings_.raft;
+    raft::Settings& raft = next_starts_[id] = settings_.raft;
     raft.self = id;
     raft.voters = configuration().voters();
     raft.learners = configuration().learners();
@@ -86,7 +94,8 @@ void Cluster::add_server(NodeId id) {
                                 .session_expiry = settings_.session_expiry,
                                 .sector = settings_.world.disk.sector,
                                 .connections = connections_.get()};
-    const auto program = [this, id, raft, store](sim::Machine& machine) {
+    const auto program = [this, id, &raft, store](sim::Machine& machine) {
+        if (raft.mixes_versions) note_version(raft, world_.recorder());
         // No rule blames the server for what it has forgotten, but the properties still apply.
         if (forgetful_starts_ < world_.forgetful_starts().size()) {
             ++forgetful_starts_;

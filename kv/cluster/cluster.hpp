@@ -94,6 +94,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // still count on the old one. Returns false if waiting may not help, which needs a consensus
     // without `can_replace`.
     bool replace(NodeId node);
+    // Returns the settings that the server gets from its next start on.
+    raft::Settings& next_start_of(NodeId node) { return next_starts_.at(node); }
     // Calls `actor` after each election and each committed configuration. May be null.
     void notify(sim::Actor* actor) { notified_ = actor; }
     const ClusterSettings& settings() const { return settings_; }
@@ -214,6 +216,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     ServerViews views_;
     Membership membership_;
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
+    std::map<NodeId, raft::Settings> next_starts_;
     std::map<NodeId, Lease> leases_;
     raft::EntryId last_proposal_;
     raft::Index last_acknowledged_;

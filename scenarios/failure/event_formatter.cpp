@@ -242,6 +242,10 @@ EventFormatter::Value EventFormatter::sentence_value(std::string_view placeholde
         if (held != OperationId{} && has_ambiguous_entries(trace_)) held = record.op;
         return operation({.op = held}, Naming::words_only);
     }
+    if (placeholder == "version") {
+        const std::string version(kv::version_in(trace_.details_of(record.seq)));
+        return {version, version.empty()};
+    }
     if (placeholder == "removed") return subject("{entry}[ with {held}]", record);
     if (placeholder == "offset")
         return {to_text(Duration{static_cast<std::int64_t>(record.a)}), record.a == 0};

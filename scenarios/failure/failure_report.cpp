@@ -52,9 +52,9 @@ class ReportText {
     // Returns the whole report. The story of the failure is built last, because it gets the words
     // that the other sections leave.
     std::string text() const {
-        const std::string top = title() + harm() + difference() + cause() + rule_of_lab() +
-                                self_stop_section() + details() + files() + members() +
-                                section("The scenario", scenario()) + logs();
+        const std::string top = title() + harm() + versions() + difference() + cause() +
+                                rule_of_lab() + self_stop_section() + details() + files() +
+                                members() + section("The scenario", scenario()) + logs();
         std::string diagram =
             is_storage_failure() || is_outside_raft_log(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
@@ -122,6 +122,12 @@ class ReportText {
         if (const std::string& rule = run_.explanation.rule; !rule.empty())
             body += "\n" + markdown_escaped(rule) + "\n";
         return section(capitalized(opening_.heading), body);
+    }
+
+    std::string versions() const {
+        const std::string table = version_table(run_, event_of_failure());
+        const std::string verdict = markdown_escaped(context_.upgrade);
+        return section("The versions", verdict.empty() ? table : verdict + "\n\n" + table);
     }
 
     std::string members() const {

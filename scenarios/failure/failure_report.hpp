@@ -24,6 +24,7 @@ struct ReportContext {
     std::string rule_id{};
     std::vector<std::string> found_files{};  // the folders that exist, such as "files/n1"
     bool is_for_student = false;             // the Raft is a solution of MIT's lab
+    std::string upgrade{};  // says whether either version fails alone; may be empty
 };
 
 // Returns the report in GitHub's Markdown. It escapes keys, values, and the Raft's own messages.

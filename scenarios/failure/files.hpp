@@ -31,6 +31,8 @@ inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken
 inline constexpr const char* harm = "harm";
 // The first call in which the Raft acted differently from the version that it is compared with.
 inline constexpr const char* difference = "difference.txt";
+// Whether either version has the failure alone, if the run had two.
+inline constexpr const char* upgrade = "upgrade.json";
 inline constexpr const char* report = "REPORT.md";
 inline constexpr const char* calls = "calls.txt";
 inline constexpr const char* reproduce = "REPRODUCE";

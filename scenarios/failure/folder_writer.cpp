@@ -9,6 +9,7 @@
 
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_json.hpp"
+#include "scenarios/failure/triage/upgrade_verdict.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/judge/trace_judgement.hpp"
@@ -51,6 +52,7 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
     json[source.file.empty() ? "command" : "file"] = source.file + source.command;
     if (!source.version.empty()) json["version"] = source.version;
     if (!source.checkout.empty()) json["checkout"] = source.checkout;
+    if (!source.upgrade_from.empty()) json["upgrade_from"] = source.upgrade_from;
     json["directory"] = here.string();
     json["directory_from_folder"] =
         std::filesystem::proximate(here, here / folder, ignored_error).string();
@@ -78,8 +80,8 @@ void remove_earlier_failure(const FailureFolder& folder) {
     using namespace failure_files;
     std::error_code may_be_missing;
     const FailureFolder inner(folder.file(harm));
-    for (const char* name :
-         {shrunk, shrunk_trace, plain, trace, standard_error, report, calls, page, difference}) {
+    for (const char* name : {shrunk, shrunk_trace, plain, trace, standard_error, report, calls,
+                             page, difference, upgrade}) {
         std::filesystem::remove(folder.file(name), may_be_missing);
         std::filesystem::remove(inner.file(name), may_be_missing);
     }
@@ -312,6 +314,9 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
     // The report then tells the user to run the test with the folder.
     if (failure_origin_.needs_test) context.scenario_file.clear();
     const FailureFolder folder(std::filesystem::path(run.scenario.source.file).parent_path());
+    // A broken rule's report may describe the run in its harm/.
+    const FailureFolder of_report(folder.file(context.rule_id.empty() ? "." : ".."));
+    if (const auto verdict = upgrade_verdict_in(of_report)) context.upgrade = to_text(*verdict);
     for (NodeId id{1}; is_node(id); ++id.value) {
         const std::string name = fmt::format("{}/{}", found_files, name_of(id));
         if (!folder.has(name)) continue;

@@ -46,12 +46,17 @@ std::string option_words(const SavedOptions& options) {
     return words + (options.strict ? " --strict" : "");
 }
 
+std::string upgrade_words(const RaftSource& source) {
+    return source.upgrade_from.empty() ? "" : " --upgrade-from " + shell_word(source.upgrade_from);
+}
+
 std::string raft_words(const RaftSource& source) {
-    if (source.file.empty()) return "--raft-command " + shell_word(source.command);
+    if (source.file.empty())
+        return "--raft-command " + shell_word(source.command) + upgrade_words(source);
     std::string words = "--raft " + shell_word(source.file);
     if (!source.version.empty()) words += " --raft-version " + shell_word(source.version);
     if (!source.checkout.empty()) words += " --raft-source " + shell_word(source.checkout);
-    return words;
+    return words + upgrade_words(source);
 }
 
 std::string with_found_with(std::string_view scenario, std::string_view raft) {

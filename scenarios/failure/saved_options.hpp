@@ -38,16 +38,19 @@ std::string option_words(const SavedOptions& options);
 // Where the command line finds the Raft under test. All fields are empty for our own Raft, and for
 // one that is linked into a test program.
 struct RaftSource {
-    std::string file{};      // as for --raft
-    std::string command{};   // as for --raft-command
-    std::string version{};   // as for --raft-version
-    std::string checkout{};  // as for --raft-source
+    std::string file{};          // as for --raft
+    std::string command{};       // as for --raft-command
+    std::string version{};       // as for --raft-version
+    std::string checkout{};      // as for --raft-source
+    std::string upgrade_from{};  // as for --upgrade-from
 
     bool is_empty() const { return file.empty() && command.empty(); }
 };
 
 // Returns the options that name the Raft: "--raft @etcd --raft-version v3.6.0".
 std::string raft_words(const RaftSource& source);
+// Returns " --upgrade-from v3.5.0", or an empty string if there is only one version.
+std::string upgrade_words(const RaftSource& source);
 
 // Returns the scenario's text with "# found with: RAFT" as its first line, replacing an older such
 // line. An empty `raft` means our own, which gets no comment.

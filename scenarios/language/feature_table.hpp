@@ -43,10 +43,11 @@ enum class Feature {
     sessions,
     visible_log,
     two_voters,
-    files,        // its own storage code runs on the simulated disk
-    rot,          // the harness keeps its log, or its store detects a flipped bit
-    cold_start,   // the steps begin before the servers have heard of each other
-    file_faults,  // its adapter can let the calls of some files fail
+    files,         // its own storage code runs on the simulated disk
+    rot,           // the harness keeps its log, or its store detects a flipped bit
+    cold_start,    // the steps begin before the servers have heard of each other
+    file_faults,   // its adapter can let the calls of some files fail
+    two_versions,  // an older version can run beside it
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -105,6 +106,7 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::cold_start, "cold-start", "this Raft forms its cluster before the first step"},
     {Feature::file_faults, "file-faults",
      "this Raft doesn't declare that it can fail the calls of single files"},
+    {Feature::two_versions, "two-versions", "this Raft runs in only one version"},
 };
 // clang-format on
 

@@ -19,4 +19,14 @@ bool operator==(const Action& a, const ActionVariant& b) {
     return static_cast<const ActionVariant&>(a) == b;
 }
 
+void ServerSettings::apply_to(Setup& setup) const {
+    Setup values;
+    values.raft = raft;
+    const SettingRows given = setting_rows(values);
+    const SettingRows rows = setting_rows(setup);
+    for (std::size_t i = 0; i < rows.size(); ++i)
+        if (written.contains(rows[i].setting)) copy_value(given[i], rows[i]);
+    for (const auto& [name, value] : options) setup.options[name] = value;
+}
+
 }  // namespace whitewater::scenarios

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -10,6 +11,7 @@
 #include "scenarios/language/chaos.hpp"
 #include "scenarios/language/condition.hpp"
 #include "scenarios/language/fault.hpp"
+#include "scenarios/language/setup.hpp"
 
 namespace whitewater::scenarios {
 
@@ -75,6 +77,18 @@ struct Watch {
     friend bool operator==(const Watch&, const Watch&) = default;
 };
 
+// "with pre-vote on option pipeline off": the values that a server has from its next start on.
+struct ServerSettings {
+    std::set<Setting> written{};
+    RaftSettings raft{};  // only the `written` fields count
+    OptionValues options{};
+
+    bool is_empty() const { return written.empty() && options.empty(); }
+    // Overwrites the values in `setup` that this names.
+    void apply_to(Setup& setup) const;
+    friend bool operator==(const ServerSettings&, const ServerSettings&) = default;
+};
+
 // A request to the cluster, which is repeated until it takes effect.
 struct Administration {
     enum class Kind {
@@ -86,6 +100,10 @@ struct Administration {
         members,      // "members A": changes the voters to exactly A by joint consensus
         snapshot,     // "snapshot A", which takes effect at once
         operation,    // "do compact on A [seed 7]", likewise
+        // These stop the servers, and start them again. The next step waits for that.
+        upgrade,    // "upgrade A [with ...]"
+        downgrade,  // "downgrade A [with ...]"
+        restart,    // "restart A with pre-vote on"
     };
     Kind kind{};
     Selector who;
@@ -93,6 +111,10 @@ struct Administration {
     std::optional<Selector> learners{};   // "members A learners B": these become learners
     std::string operation{};              // one that the adapter declares
     std::optional<std::uint64_t> seed{};  // of its random number; none: the run draws one
+    ServerSettings settings{};
+
+    bool changes_version() const { return kind == Kind::upgrade || kind == Kind::downgrade; }
+    bool restarts_servers() const { return changes_version() || kind == Kind::restart; }
     friend bool operator==(const Administration&, const Administration&) = default;
 };
 

@@ -15,6 +15,21 @@ bool has_step_of(const Scenario& scenario) {
     return false;
 }
 
+// Returns true if a step upgrades or downgrades a server. Such a cluster begins on the old version.
+inline bool mixes_versions(const Scenario& scenario) {
+    for (const Step& step : scenario.steps) {
+        const auto* request = std::get_if<Administration>(&step.action);
+        if (request != nullptr && request->changes_version()) return true;
+    }
+    return false;
+}
+
+// Returns the settings and options that the step gives to some servers, or null if there are none.
+inline const ServerSettings* new_settings_in(const Step& step) {
+    const auto* request = std::get_if<Administration>(&step.action);
+    return request == nullptr || request->settings.is_empty() ? nullptr : &request->settings;
+}
+
 // The keyword that marks a step as a quality of service: `ideally expect ...`. It needn't be
 // reserved, because no line begins with a name.
 inline constexpr const char* quality_word = "ideally";

@@ -33,6 +33,8 @@ inline constexpr auto step_rows = [] {
     constexpr std::string_view crash_instead = "to lose a server, write 'crash A'";
     constexpr std::string_view keep_voters = "keep three voters";
     constexpr std::string_view add_spare = "write 'spares 1', and add that server instead";
+    constexpr std::string_view name_old_version =
+        "with an adapter, name its old version with --upgrade-from";
     // clang-format off
     return std::to_array<StepRow>({
         // Faults of the network
@@ -78,6 +80,11 @@ inline constexpr auto step_rows = [] {
         {"members", joint_consensus, "write an 'add' or a 'remove' for each server"},
         {"members with learners", learners, "leave out the learners"},
         {"members by one", membership, "write 'crash 1 nodes' instead"},
+
+        // Planned restarts. guest_raft.cpp asks the table of settings what their `with` needs.
+        {"upgrade", two_versions, name_old_version},
+        {"downgrade", two_versions, name_old_version},
+        {"restart with"},
 
         // The results of several changes of members
         {"demotion", demotion, "write 'remove A' instead"},

@@ -22,6 +22,8 @@ namespace {
 constexpr int usual_start_s = 5;
 constexpr std::size_t longest_quote = 300;
 
+bool may_share_memory = true;
+
 // Returns true if the end of a program's standard error says why this signal has ended it.
 bool explains_signal(std::string_view errors, int signal) {
     if (signal == SIGABRT) return !scenarios::last_line_of(errors).empty();
@@ -30,11 +32,15 @@ bool explains_signal(std::string_view errors, int signal) {
 
 }  // namespace
 
+void Child::forbid_shared_memory() {
+    may_share_memory = false;
+}
+
 Child::Child(const std::string& command, const Executable* executable, std::string name)
     : name_(std::move(name)) {
     const bool is_worker = errors_ != nullptr;
     if (!is_worker) errors_ = &own_errors_.emplace();
-    if (is_worker && executable != nullptr) {
+    if (is_worker && may_share_memory && executable != nullptr) {
         const bool was_silent = errors_->text().empty();
         transport_ = start_in_our_memory(*executable);
         // Its complaints about this way to start would pass for the reason of a later crash.

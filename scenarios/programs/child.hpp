@@ -26,6 +26,11 @@ class Child {
     // Starts the command, which ends with this object. `executable` is the command's, or null.
     Child(const std::string& command, const Executable* executable, std::string name);
 
+    // Gives pipes to all programs that this process starts from now on. Call it if two must run at
+    // once: a program in our memory owns the files that we open meanwhile, such as the other's
+    // pipes.
+    static void forbid_shared_memory();
+
     void write(ByteView bytes);
     // Returns the next `size` bytes, valid until the next call.
     ByteView read(std::size_t size) {

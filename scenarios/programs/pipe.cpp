@@ -8,6 +8,7 @@
 #include <memory>
 #include <span>
 #include <string_view>
+#include <utility>
 
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
@@ -20,13 +21,13 @@ namespace whitewater::programs {
 
 namespace {
 
-// The functions of an adapter don't know what they belong to. So there are three sets of them:
-// for a change, for its base, and for the change as it is built for coverage.
+// The functions of an adapter don't know what they belong to. So there are several sets of them:
+// for a change, its base, its build for coverage, and the versions from which it is upgraded.
 struct Slot {
     std::shared_ptr<Program> program;
     ww_raft raft{};
 };
-std::array<Slot, 3> slots;
+std::array<Slot, most_open_pipes> slots;
 std::size_t latest_slot = slots.size() - 1;
 std::uint64_t servers_started = 0;
 std::string counters_folder;  // empty: nobody wants the coverage
@@ -124,6 +125,11 @@ void* start(ww_harness* harness, const ww_start* from) {
     return server.release();
 }
 
+template <std::size_t... slot>
+constexpr auto functions_of_slots(std::index_sequence<slot...> /*all*/) {
+    return std::array{std::pair(&start<slot>, &first_entry<slot>)...};
+}
+
 void step(void* to, const ww_event* event) {
     auto& server = *static_cast<PipeServer*>(to);
     FrameWriter& out = server.program->out();
@@ -210,13 +216,14 @@ Result<const ww_raft*> open_pipe(const std::string& command, const std::string& 
     }
     running->stop();
     raft = running->described().raft();
-    raft.start = std::array{&start<0>, &start<1>, &start<2>}[slot];
+    const auto [start_of_slot, first_entry_of_slot] =
+        functions_of_slots(std::make_index_sequence<most_open_pipes>())[slot];
+    raft.start = start_of_slot;
     raft.step = step;
     raft.status = status;
     raft.crash = crash;
     if ((raft.supports & WW_SUPPORTS_THREADS) != 0) raft.stacks = stacks;
-    if (running->described().has_first_entry())
-        raft.bootstrap_entry = std::array{&first_entry<0>, &first_entry<1>, &first_entry<2>}[slot];
+    if (running->described().has_first_entry()) raft.bootstrap_entry = first_entry_of_slot;
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         return Diagnostic{{"--raft-command"}, fmt::format("'{}': {}", command, problem), ""};
     latest_slot = slot;

@@ -8,9 +8,12 @@
 
 namespace whitewater::programs {
 
+// Only this many of the latest results of open_pipe() stay valid.
+inline constexpr std::size_t most_open_pipes = 16;
+
 // Starts the command to ask for its name, and returns an adapter for it. Each process that uses the
-// adapter starts the command again, once for all servers. Only the last three adapters stay valid.
-// Findings call the program `name` or, if that is empty, by its command.
+// adapter starts the command again, once for all servers. Findings call the program `name` or, if
+// that is empty, by its command.
 Result<const ww_raft*> open_pipe(const std::string& command, const std::string& name = "");
 
 // Asks the program that was opened last to save its counters of coverage in the folder, unless it

@@ -10,10 +10,15 @@
 
 namespace whitewater::programs {
 
-Result<const ww_raft*> load_shared_object(const std::string& file) {
-    // dlopen() would look for a name without a slash in the library path, and not in this folder.
-    const std::string path = std::filesystem::absolute(file);
-    void* object = dlopen(path.c_str(), RTLD_NOW | RTLD_LOCAL);
+namespace {
+
+// The loader would look for a name without a slash in the library path, and not in this folder.
+std::string path_for_loader(const std::string& file) {
+    return std::filesystem::absolute(file);
+}
+
+// `object` is the loader's result for the file.
+Result<const ww_raft*> adapter_in(void* object, const std::string& file) {
     if (object == nullptr)
         return Diagnostic{{"--raft"}, fmt::format("cannot load {}: {}", file, dlerror()), ""};
     const auto adapter = reinterpret_cast<const ww_raft* (*)()>(dlsym(object, "whitewater_raft"));
@@ -31,6 +36,16 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
             file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command",
             ""};
     return raft;
+}
+
+}  // namespace
+
+Result<const ww_raft*> load_shared_object(const std::string& file) {
+    return adapter_in(dlopen(path_for_loader(file).c_str(), RTLD_NOW | RTLD_LOCAL), file);
+}
+
+Result<const ww_raft*> load_shared_object_apart(const std::string& file) {
+    return adapter_in(dlmopen(LM_ID_NEWLM, path_for_loader(file).c_str(), RTLD_NOW), file);
 }
 
 }  // namespace whitewater::programs

@@ -15,5 +15,8 @@ inline bool is_shared_object(const std::string& file) {
 
 // Returns the adapter that the file exports. The object stays loaded until the program ends.
 Result<const ww_raft*> load_shared_object(const std::string& file);
+// Does the same, but gives the object its own copy of each library and each `inline` variable. So
+// it shares nothing with another version of itself in this process.
+Result<const ww_raft*> load_shared_object_apart(const std::string& file);
 
 }  // namespace whitewater::programs

@@ -10,6 +10,8 @@
 #include "raft/guest/guest.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/runner/adapters/common_ground.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/adapters/own_state.hpp"
 #include "scenarios/runner/folder/real_folder.hpp"
@@ -89,10 +91,38 @@ std::string reason_for_lacking(Feature feature, const raft::guest::Adapter& adap
     return reason;
 }
 
+// Returns the first step that restarts a server with a setting which the Raft doesn't obey.
+std::optional<UnmetLine> first_unknown_setting(const Scenario& scenario, const GuestRaft& guest) {
+    for (const Step& step : scenario.steps) {
+        const ServerSettings* settings = new_settings_in(step);
+        if (settings == nullptr) continue;
+        RaftSettings values = settings->raft;
+        for (const SettingRow& row : setting_table::of_raft(values)) {
+            const std::optional<Feature> need = feature_for(row);
+            if (!settings->written.contains(row.setting) || !need || guest.has(*need)) continue;
+            const std::string reason(row_of(*need).if_lacking);
+            return UnmetLine{step.at, step.text, reason, "leave out that setting", need};
+        }
+    }
+    return std::nullopt;
+}
+
 }  // namespace
+
+void GuestRaft::mix_with(const GuestRaft& old_version) {
+    const auto common = std::make_shared<CommonGround>(old_version.adapter_, adapter_);
+    const auto mixed = std::make_shared<GuestRaft>(common->declared());
+    mixed->common_ = common;
+    mixed_ = mixed;
+}
+
+const GuestRaft& GuestRaft::as_in(const Scenario& scenario) const {
+    return mixed_ != nullptr && mixes_versions(scenario) ? *mixed_ : *this;
+}
 
 bool GuestRaft::has(Feature feature) const {
     const ww_raft& raft = adapter_.functions();
+    if (feature == Feature::two_versions) return is_mixed() || mixed_ != nullptr;
     if (feature == Feature::majorities) return raft.quorum_count == 0;
     if (feature == Feature::files) return adapter_.has_files({});
     if (feature == Feature::rot) return !adapter_.has_files({}) || adapter_.detects_rot({});
@@ -178,12 +208,18 @@ kv::ConsensusFactory GuestRaft::factory() {
 }
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
+    if (const GuestRaft& mixed = as_in(scenario); &mixed != this) {
+        std::string reason = mixed.common_->problem_with_options(scenario);
+        if (reason.empty()) reason = mixed.obstacle(scenario);
+        return reason.empty() ? "" : "with both versions, " + reason;
+    }
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
         if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);
     std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
     if (line) line->reason = reason_for_lacking(*line->need, adapter_);
     if (!line) line = first_unknown_request(scenario, *this);
+    if (!line) line = first_unknown_setting(scenario, *this);
     return line ? to_text(*line) : "";
 }
 
@@ -210,6 +246,7 @@ Duration GuestRaft::min_election_timeout() const {
 }
 
 std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
+    if (const GuestRaft& mixed = as_in(scenario); &mixed != this) return mixed.fit(scenario);
     RaftSettings& raft = scenario.setup.raft;
     // If the adapter says nothing, either may be true. A Raft without them has to achieve less.
     raft.pre_vote = has(Feature::pre_vote) && (raft.pre_vote || !has(Feature::no_pre_vote));

@@ -1,6 +1,7 @@
 // Another Raft in place of ours: which scenarios it can run, and with which settings.
 #pragma once
 
+#include <memory>
 #include <set>
 #include <string>
 
@@ -11,10 +12,26 @@
 
 namespace whitewater::scenarios {
 
+class CommonGround;
+
 class GuestRaft {
   public:
     // REQUIRES: raft::guest::Adapter::problem_with(&raft) is empty. `raft` must outlive this.
     explicit GuestRaft(const ww_raft& raft) : adapter_(raft) {}
+
+    // Replaces the adapter by one with the same declarations, such as the same one once it is
+    // loaded.
+    void use_functions_of(const ww_raft& raft) { adapter_ = raft::guest::Adapter(raft); }
+
+    // Lets an older version run beside this one. The adapters of both must outlive this object.
+    // REQUIRES: why_unmixable() in adapters/common_ground.hpp has no objection.
+    void mix_with(const GuestRaft& old_version);
+    // Returns a Raft that declares only what both versions can do; null without mix_with().
+    const GuestRaft* mixed() const { return mixed_.get(); }
+    // Returns true for such a Raft.
+    bool is_mixed() const { return common_ != nullptr; }
+    // Returns mixed() if the scenario upgrades or downgrades a server, and otherwise this Raft.
+    const GuestRaft& as_in(const Scenario& scenario) const;
 
     // Returns "libmine 1.4.0".
     std::string title() const;
@@ -57,6 +74,8 @@ class GuestRaft {
     std::set<std::string> lengthen_timeouts(Scenario& scenario) const;
 
     raft::guest::Adapter adapter_;
+    std::shared_ptr<const GuestRaft> mixed_;
+    std::shared_ptr<const CommonGround> common_;  // owns the declarations of a mixed Raft
 };
 
 // Removes a planted bug and the `must` that expects it, so that the scenario tests another Raft for

@@ -71,13 +71,15 @@ class Run {
 
   private:
     kv::ClusterSettings settings() {
-        kv::ClusterSettings settings = cluster_settings(scenario_.setup, options_.seed);
+        kv::ClusterSettings settings = cluster_settings(fitted_.first_setup(), options_.seed);
         settings.consensus = fitted_.with_timeouts(
             is_ours() ? options_.consensus : features_.watching(options_.consensus));
         settings.can_replace = is_ours();
         if (options_.guest != nullptr) {
             settings.quorums = options_.guest->quorums();
             settings.world.checked_files = options_.guest->rotting_files(scenario_.setup);
+            settings.raft.mixes_versions = options_.guest->is_mixed();
+            settings.raft.runs_old_version = settings.raft.mixes_versions;
         }
         judge_.configure_checkers(settings);
         settings.raft.is_recorded = options_.trace != nullptr;
@@ -443,6 +445,11 @@ class Run {
 }  // namespace
 
 RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options) {
+    if (options.guest != nullptr && &options.guest->as_in(scenario) != options.guest) {
+        RunOptions mixed = options;
+        mixed.guest = &options.guest->as_in(scenario);
+        return run_to_first_stop(scenario, mixed);
+    }
     if (options.trace != nullptr) {
         options.trace->schema = kv::trace_schema();
         options.trace->raft = options.raft;

@@ -191,11 +191,14 @@ bool StepRunner::has_stopped(const Stopping& stopping) {
     NodeSet running;
     for (const NodeId id : stopping.nodes)
         if (world.is_shutting_down(id)) running.insert(id);
+    if (running.is_empty()) end_restart(stopping);
     if (running.is_empty() || world.now() < stopping.deadline) return running.is_empty();
     // If the run goes on, no server may stay half shut down. Otherwise, its stacks show why it
     // hangs.
-    if (scenario_.setup.is_lenient)
+    if (scenario_.setup.is_lenient) {
         world.inject(sim::OnMachines{running, Crash{CrashStyle::killed}});
+        end_restart(stopping);
+    }
     fail(Verdict::liveness, *stopping.step, "stop",
          fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
                      stopping.step->text, to_text(world.now()), list_of(running),

@@ -31,9 +31,10 @@ class RecoveryClients;
 // Executes the steps and reports a step that fails. Other checks, such as safety, are not its job.
 // Call advance() before every event until is_over() returns true or failure() has a value.
 //
-// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, an operation
-// with `->`, and `always|never ... for`. Conditions are checked after every event. Once one holds,
-// the next steps run before any other event, even one at the same time.
+// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, a planned
+// restart such as `upgrade`, an operation with `->`, and `always|never ... for`. Conditions are
+// checked after every event. Once one holds, the next steps run before any other event, even one at
+// the same time.
 class StepRunner {
   public:
     // `scenario` and `cluster` must outlive this object.
@@ -110,6 +111,7 @@ class StepRunner {
         NodeSet nodes;
         const Step* step = nullptr;
         Time deadline;
+        sim::Seq restart = 0;  // the request to start the nodes again; 0: they stay down
     };
     using Cursor = std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping>;
 
@@ -144,6 +146,8 @@ class StepRunner {
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     bool has_stopped(const Stopping& stopping);
+    void begin_restart(const Administration& request, NodeSet servers, const Step& step);
+    void end_restart(const Stopping& stopping);
     void check_watches();
     // Returns false if the watch is violated now, and that ends the steps.
     bool check_watch(ActiveWatch& active);

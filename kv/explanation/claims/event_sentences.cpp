@@ -195,6 +195,7 @@ std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& clai
     const bool is_said = step.text.starts_with(claim.text);
     if (has_kind(record, TraceKind::invoke))
         return fmt::format("{} began to send it to the servers.", name_of(record.node));
+    if (is_planned_restart(record)) return sentence(claim);
     if (has_kind(record, TraceKind::requested) && is_said &&
         RequestKind{record.label} != RequestKind::operation)
         return "The administrator began to ask the leader for it.";

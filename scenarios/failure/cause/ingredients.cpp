@@ -29,6 +29,9 @@ constexpr auto ingredient_rows = [] {
     using enum IngredientKind;
     // A fourth column names a row that implies this one. A report then mentions only that row.
     return std::to_array<IngredientRow>({
+        {"downgrade", feature, "a downgrade"},
+        {"upgrade", feature, "an upgrade", "downgrade"},
+        {"other_settings", feature, "a restart with other settings"},
         {"joint", feature, "a joint configuration"},
         {"members", feature, "a change of members", "joint"},
         {"learner", feature, "a learner"},

@@ -17,9 +17,9 @@ enum class Importance : std::uint8_t {
 
 // The words for one kind of event. They may contain placeholders: {node}, {peer}, {label}, {term},
 // {a}, {b}, {text}, {op}, {value} (of a result), {other} (the peer, unless it is the node itself),
-// {entry} (a and term), {last_entry} (a and b), {message}, {step}, {until}, and {write} (that is
-// now durable). A part in [brackets] is left out if a value in it is 0, nobody, or empty. Then
-// [one|other] becomes "other". Own files have {call} ("write to") and {synced} (a path).
+// {entry} (a and term), {last_entry} (a and b), {message}, {step}, {until}, {version}, and {write}
+// (that is now durable). A part in [brackets] is left out if a value in it is 0, nobody, or empty.
+// Then [one|other] becomes "other". Own files have {call} ("write to") and {synced} (a path).
 struct EventPhrase {
     std::string_view kind;  // its name in the schema, with _ instead of spaces
     Importance importance = Importance::standard;

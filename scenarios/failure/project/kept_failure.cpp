@@ -7,6 +7,7 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/judge/subcase.hpp"
@@ -42,6 +43,7 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         example.raft = json.value("raft", "");
         example.symptom = json.value("symptom", "");
         example.defaults = json.value("raft_defaults", OptionValues());
+        example.upgrade_from = json.value("raft_source", Json::object()).value("upgrade_from", "");
     });
 }
 
@@ -120,6 +122,12 @@ Result<KeptExample> read_example(const std::string& folder) {
         form.value().source.is_of_failure = true;
         example.forms.push_back(std::move(form.value()));
     }
+    // A search with two versions may find a bug that needs only one. Its shrunk run has lost the
+    // upgrades, and suffices, so tests needn't build the old version.
+    if (!mixes_versions(example.forms.front())) {
+        std::erase_if(example.forms, mixes_versions);
+        example.upgrade_from.clear();
+    }
     if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
     const Result<FailureCause> cause =
         parse_cause(files.text_of(cause_file), files.file(cause_file));
@@ -185,9 +193,13 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
         if (!errors.empty()) return {setting.mistake(errors.front().message)};
     }
     for (const KeptFailure& failure : kept)
-        for (const KeptExample& example : failure.examples)
+        for (const KeptExample& example : failure.examples) {
+            // Such an example runs with its own old version, and is checked once that is open.
+            const bool is_mixed = guest != nullptr && guest->mixed() != nullptr;
+            if (!example.upgrade_from.empty() && !is_mixed) continue;
             for (const Scenario& form : example.forms)
                 if (auto errors = mistakes_of(form); !errors.empty()) return errors;
+        }
     return {};
 }
 

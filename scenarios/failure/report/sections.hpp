@@ -32,6 +32,9 @@ std::string cause_section(const ShortExplanation& explanation);
 // Returns a table of the last changes of members up to the event.
 std::string member_table(const RecordedRun& run, sim::Seq last);
 
+// Returns a table of the versions that each server has run up to the event, if the run has two.
+std::string version_table(const RecordedRun& run, sim::Seq last);
+
 // Returns the most telling steps of the explanation as a list. It repeats neither the decision nor
 // the findings with which the report begins.
 std::string story_list(const RecordedRun& run, const std::vector<const Finding*>& above,

@@ -17,6 +17,12 @@ bool needs_comparison(const FailedRun& failed) {
     return !failed.is_kept && is_comparable(failed.finding.verdict);
 }
 
+std::pair<RunId, std::string> key_of_failure(const FailedRun& failed) {
+    return {failed.run, failed.pattern.symptom};
+}
+
+}  // namespace
+
 Suspect suspect_of(const FailedRun& failed) {
     const std::string id = id_without_hash(failed.pattern.symptom);
     return {.run = failed.run,
@@ -25,12 +31,6 @@ Suspect suspect_of(const FailedRun& failed) {
             .known = failed.behind,
             .events = failed.pattern.events};
 }
-
-std::pair<RunId, std::string> key_of_failure(const FailedRun& failed) {
-    return {failed.run, failed.pattern.symptom};
-}
-
-}  // namespace
 
 void ChangeTriage::add(const RunOfChange& run, const std::vector<FailedRun>& failures) {
     effects_.add(run);

@@ -118,4 +118,7 @@ class ChangeTriage {
     bool is_finished_ = false;
 };
 
+// Returns the failure as a comparison takes it, by the finding with which it began.
+Suspect suspect_of(const FailedRun& failed);
+
 }  // namespace whitewater::scenarios

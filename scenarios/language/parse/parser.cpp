@@ -282,13 +282,19 @@ class Parser {
     void check_setup() {
         check_servers();
         const RaftSettings& raft = scenario_.setup.raft;
-        if (raft.reads != ReadMethod::lease || raft.check_quorum) return;
+        if (raft.reads != ReadMethod::lease) return;
+        const char* const problem =
+            "'reads lease' needs 'check-quorum on'; without it, a leader that is cut off "
+            "never learns that its lease has expired";
+        for (const Step& step : scenario_.steps) {
+            const ServerSettings* settings = new_settings_in(step);
+            if (settings != nullptr && !settings->raft.check_quorum) report(step.at, problem);
+        }
+        if (raft.check_quorum) return;
         Spot at;  // stays at line 0 if only `change_` sets this
         for (const SetupLine& line : scenario_.source.setup)
             if (line.settings.contains(Setting::raft_reads)) at = line.at;
-        report(at,
-               "'reads lease' needs 'check-quorum on'; without it, a leader that is cut off "
-               "never learns that its lease has expired");
+        report(at, problem);
     }
 
     // The line "nodes" may follow the lines that name servers.

@@ -4,6 +4,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/other_words.hpp"
+#include "scenarios/language/parse/restart.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/step_queries.hpp"
 
@@ -136,6 +137,7 @@ Action parse_statement(Cursor& line, const std::string& statement) {
                   {"transfer", "add", "promote", "remove", "members", "snapshot", "do"})) {
         return parse_administration(line, statement);
     }
+    if (is_planned_restart(line, statement)) return parse_planned_restart(line, statement);
     return parse_fault(line, statement);
 }
 

@@ -76,6 +76,21 @@ std::string print_operation(const std::string& name, const std::string& who,
     return fmt::format("do {} on {}{}", name, who, seed ? fmt::format(" seed {}", *seed) : "");
 }
 
+std::string print_restart(const Administration& request, const std::string& who) {
+    std::string text = "restart " + who;
+    if (request.kind == Administration::Kind::upgrade) text = "upgrade " + who;
+    if (request.kind == Administration::Kind::downgrade) text = "downgrade " + who;
+    const ServerSettings& settings = request.settings;
+    if (settings.is_empty()) return text;
+    text += " with";
+    Setup values;
+    values.raft = settings.raft;
+    if (!settings.written.empty()) text += " " + phrase_of(values, settings.written).body;
+    for (const auto& [name, value] : settings.options)
+        text += fmt::format(" option {} {}", print_text(name), print_text(value));
+    return text;
+}
+
 std::string print_members(NodeSet voters, NodeSet learners) {
     return names_of(voters) + (learners.is_empty() ? "" : " learners " + names_of(learners));
 }
@@ -84,6 +99,7 @@ Phrase phrase_of(const Administration& request) {
     std::string who = print_selector(request.who);
     if (request.kind == Administration::Kind::operation)
         return split(print_operation(request.operation, who, request.seed));
+    if (request.restarts_servers()) return split(print_restart(request, who));
     if (request.learners) who += " learners " + print_selector(*request.learners);
     return split(print_request(request.kind, who, request.lasting));
 }

@@ -68,5 +68,7 @@ std::vector<Setting> changed_settings(const Setup& setup);
 std::string print_members(NodeSet voters, NodeSet learners);
 std::string print_operation(const std::string& name, const std::string& who,
                             std::optional<std::uint64_t> seed);
+// Returns "upgrade n1", or "restart n1 with pre-vote on". REQUIRES: request.restarts_servers().
+std::string print_restart(const Administration& request, const std::string& who);
 
 }  // namespace whitewater::scenarios

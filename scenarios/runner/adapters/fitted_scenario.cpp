@@ -10,6 +10,7 @@
 
 #include "raft/judge/table.hpp"
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/conditions/message_counts.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
@@ -75,6 +76,7 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         if (note_steps(lacking)) leave_out_steps(fitted_.emplace(written), lacking);
         leave_out_clauses(lacking);
         cover_own_election();
+        cover_restarts();
         return;
     }
     guest->fit(fitted_.emplace(written));
@@ -83,6 +85,7 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     note_steps(lacking);
     leave_out_clauses(lacking);
     cover_own_election();
+    cover_restarts();
     if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
         exemptions_.push_back({"needs.saves-first", "the order of actions",
                                "the saves of each call are moved before its other actions"});
@@ -116,6 +119,24 @@ void FittedScenario::cover_own_election() {
     usual_election_ = raft.election;
     raft.election = {std::min(raft.election.min, raft.own_election.min),
                      std::max(raft.election.max, raft.own_election.max)};
+}
+
+// After `restart n1 with pre-vote off`, n1 may disturb the leader, although the setup has pre-vote.
+// So the checks get the weakest value that any server may have.
+void FittedScenario::cover_restarts() {
+    for (const Step& step : written_.steps) {
+        const ServerSettings* settings = new_settings_in(step);
+        if (settings == nullptr) continue;
+        if (!fitted_) fitted_ = written_;
+        if (!first_setup_) first_setup_ = fitted_->setup;
+        Setup changed = fitted_->setup;
+        settings->apply_to(changed);
+        RaftSettings& weakest = fitted_->setup.raft;
+        weakest.pre_vote &= changed.raft.pre_vote;
+        weakest.check_quorum &= changed.raft.check_quorum;
+        weakest.batch = std::min(weakest.batch, changed.raft.batch);
+        weakest.inflight = std::min(weakest.inflight, changed.raft.inflight);
+    }
 }
 
 kv::ConsensusFactory FittedScenario::with_timeouts(kv::ConsensusFactory factory) const {

@@ -23,6 +23,9 @@ class FittedScenario {
     FittedScenario(const Scenario& written, const GuestRaft* guest);
 
     const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
+    // Returns the setup with which the servers begin. If steps change the settings of some, that of
+    // scenario() has the weakest values instead, on which the checks may rely.
+    const Setup& first_setup() const { return first_setup_ ? *first_setup_ : scenario().setup; }
     std::set<Feature> lacking() const;
     // Returns a factory that gives each server its election timeout. If one server has its own
     // timeout, scenario() has a `raft election` range that covers all, because the checks compute
@@ -42,6 +45,7 @@ class FittedScenario {
   private:
     void leave_out_clauses(const std::set<Feature>& lacking);
     void cover_own_election();
+    void cover_restarts();
     void note_settings();
     void note_timeouts();
     bool note_steps(const std::set<Feature>& lacking);
@@ -49,6 +53,7 @@ class FittedScenario {
     const Scenario& written_;
     const GuestRaft* guest_;
     std::optional<Scenario> fitted_;
+    std::optional<Setup> first_setup_;
     std::optional<Range<Duration>> usual_election_;  // the others' timeout, if one has its own
     std::vector<Exemption> exemptions_;
     std::vector<std::string> warnings_;

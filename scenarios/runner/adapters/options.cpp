@@ -6,6 +6,8 @@
 
 #include <algorithm>
 
+#include "scenarios/language/step_queries.hpp"
+
 namespace whitewater::scenarios {
 
 using raft::guest::Adapter;
@@ -39,6 +41,20 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
     return mistakes;
 }
 
+// Returns why a server can't restart with this value of an option, or "" if it can.
+std::string mistake_at_restart(const Adapter* adapter, const std::string& name,
+                               const std::string& value) {
+    std::string mistake = option_mistake(adapter, name, value);
+    if (!mistake.empty()) return mistake;
+    const ww_raft& raft = adapter->functions();
+    for (const char* option : {raft.files_option, raft.rot_option, raft.save_errors_option})
+        if (option != nullptr && name == option)
+            return fmt::format(
+                "the option '{}' says how the disks are simulated, so only the setup can set it",
+                name);
+    return {};
+}
+
 }  // namespace
 
 // Returns why the adapter has no such option or value, with the valid choices, or "" if it has.
@@ -70,6 +86,14 @@ std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& 
         for (const SetupLine& line : scenario.source.setup)
             if (line.option == name) spot = line.at;
         mistakes.push_back(diagnostic_at(scenario, spot, mistake));
+    }
+    for (const Step& step : scenario.steps) {
+        const ServerSettings* settings = new_settings_in(step);
+        if (settings == nullptr) continue;
+        for (const auto& [name, value] : settings->options) {
+            const std::string mistake = mistake_at_restart(adapter, name, value);
+            if (!mistake.empty()) mistakes.push_back(diagnostic_at(scenario, step.at, mistake));
+        }
     }
     return mistakes;
 }

@@ -99,7 +99,7 @@ class RunWriter {
         if (is_electing_ || is_stopping_) now_ = event.time;  // these steps wait by themselves
         is_stopping_ = false;
         is_electing_ = kind == StepKind::elect;
-        if (is_electing_) campaigns_.insert(event.seq);
+        if (is_electing_) injecting_steps_.insert(event.seq);
         if (steps_.start_round()) return true;
         if (kind == StepKind::closing || steps_.is_over()) {
             has_ended_ = true;
@@ -120,6 +120,11 @@ class RunWriter {
     }
 
     void add_request(const Record& event) {
+        if (kv::is_planned_restart(event)) {
+            injecting_steps_.insert(event.seq);
+            is_stopping_ = true;
+            return add(event.time, std::string(trace_.text_of(event.seq)));
+        }
         if (kv::RequestKind{event.label} == kv::RequestKind::operation)
             return add(event.time, std::string(trace_.text_of(event.seq)));
         if (event.label == 0 || kv::RequestKind{event.label} > kv::RequestKind::snapshot) return;
@@ -139,7 +144,7 @@ class RunWriter {
             trace_.details_of(event.seq).find(sim::DetailKey::messages).value_or(sim::any_kind));
         const bool is_pre_vote = messages == raft::MessageKind::pre_vote ||
                                  messages == raft::MessageKind::pre_vote_reply;
-        if ((is_pre_vote && !names_pre_votes_) || campaigns_.contains(event.cause)) return;
+        if ((is_pre_vote && !names_pre_votes_) || injecting_steps_.contains(event.cause)) return;
         if (sim::row_of(event).verb == "stop") is_stopping_ = true;
         const std::string text = sim::fault_as_step(trace_, event.seq);
         const auto duration = durations_.find(event.seq);
@@ -165,7 +170,7 @@ class RunWriter {
     std::string text_;
     Time now_;                           // the time that the text has reached
     std::map<Seq, Duration> durations_;  // of faults that ended by themselves
-    std::set<Seq> campaigns_;            // `elect` steps, which inject faults of their own
+    std::set<Seq> injecting_steps_;      // `elect` and planned restarts inject their own faults
     std::set<Seq> kept_loads_;
     bool is_electing_ = false;
     bool is_stopping_ = false;

@@ -6,6 +6,8 @@
 namespace whitewater::scenarios {
 
 void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
+    if (guest.mixed() != nullptr) return fit_to_guest(swarm, *guest.mixed());
+    swarm.has_upgrades = guest.is_mixed();
     swarm.fixed.merge(guest.fixed_settings());
     swarm.missing = guest.unsupported_features(swarm.base.setup);
     swarm.options = option_choices(guest.adapter());

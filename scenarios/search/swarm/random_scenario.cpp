@@ -11,6 +11,7 @@
 #include "scenarios/search/swarm/opponent/opponent.hpp"
 #include "scenarios/search/swarm/rot.hpp"
 #include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/search/swarm/upgrades.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -216,7 +217,9 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
     // Chains take about half of a guest's time. More would halve what the others find. Our own Raft
     // gets fewer, because only the others find its mistakes with leases, sessions, and disks.
-    const std::uint64_t percent_chains = is_for_guest(swarm) ? 40 : 25;
+    std::uint64_t percent_chains = is_for_guest(swarm) ? 40 : 25;
+    // Two versions may disagree about any kind of message or record, and a chain has most kinds.
+    if (swarm.has_upgrades) percent_chains = 70;
     if (draws["is chain"].in_percent(percent_chains))
         return random_chain(draws["chain"], swarm, seed);
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
@@ -272,6 +275,7 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
         scenario = draw(seed, fitted);
     }
+    if (scenario && swarm.has_upgrades) scenario = with_upgrades(scenario.value(), fitted, seed);
     if (scenario) scenario = with_rot(std::move(scenario.value()), fitted, seed);
     CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
           to_text(scenario.errors().front()));

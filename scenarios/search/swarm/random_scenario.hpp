@@ -41,6 +41,7 @@ struct Swarm {
     // them rot. Without such an option, `missing` tells whether they do.
     std::map<DiskRots::Area, std::vector<std::string>> checked_files{};
     std::string rot_option{};
+    bool has_upgrades = false;  // each scenario begins on an old version, and upgrades servers
 };
 
 class GuestRaft;

@@ -21,8 +21,7 @@ func (s *server) send(messages []message) {
 		if get(m.Type) == pb.MsgSnap && s.disk.sendsLatest {
 			m = s.withLatestState(m)
 		}
-		s.encoded = encode(s.encoded[:0], m)
-		sent := ww.Message{Data: s.encoded}
+		sent := ww.Message{Data: s.bytesOf(m)}
 		label(&sent, m)
 		if s.isRecorded {
 			sent.Text = oneLine(raft.DescribeMessage(m, withoutCommand))
@@ -33,6 +32,25 @@ func (s *server) send(messages []message) {
 			s.peers[to].lent = lentEntries{m.Entries, sent.Index, sent.LastTerm}
 		}
 	}
+}
+
+// bytesOf encodes a message, and the result is valid until the next call. Another version of the
+// library gets a plain protocol buffer, because `encode` may use a faster format of our own.
+func (s *server) bytesOf(m message) []byte {
+	if s.mixesVersions {
+		return marshal(pointerTo(m))
+	}
+	s.encoded = encode(s.encoded[:0], m)
+	return s.encoded
+}
+
+func (s *server) messageIn(data []byte) message {
+	if !s.mixesVersions {
+		return decode(data)
+	}
+	m := &pb.Message{}
+	unmarshal(data, m)
+	return field(m)
 }
 
 // withLatestState returns a MsgSnap with the applied state in place of the stored snapshot, as the
@@ -59,7 +77,7 @@ func (s *server) receive(from uint64, data []byte) {
 		s.reportSnapshot(from, raft.SnapshotFinish)
 		return
 	}
-	m := decode(data)
+	m := s.messageIn(data)
 	if s.reportsLosses && get(m.Type) == pb.MsgSnap {
 		s.Send(from, ww.Message{Kind: ww.PlainMessage, Text: "the snapshot has arrived"})
 	}

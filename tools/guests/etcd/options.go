@@ -69,6 +69,7 @@ type settings struct {
 	formOfChanges                            string
 
 	isRecorded       bool
+	mixesVersions    bool
 	usesGoroutine    bool
 	isAsync          bool
 	sendsBesideSave  bool
@@ -91,6 +92,7 @@ func settingsOf(from *ww.Start) settings {
 		electionTimeout:  from.ElectionTimeoutMin,
 		formOfChanges:    from.Options["changes"],
 		isRecorded:       from.IsRecorded,
+		mixesVersions:    from.MixesVersions,
 		usesGoroutine:    from.Options["interface"] == "node",
 		isAsync:          from.Options["storage"] == "async",
 		sendsBesideSave:  from.Options["leader-sends"] == "beside-save",

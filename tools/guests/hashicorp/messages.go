@@ -9,14 +9,13 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"whitewater/sim"
 	"whitewater/ww"
 )
 
 // encodeRequest returns the bytes of a request, followed by its place in a pipeline, if it has one.
 // For an InstallSnapshot, the caller appends the snapshot's data instead.
 func encodeRequest(slot place, request any) []byte {
-	data := sim.Encode(request)
+	data := encode(request)
 	if slot != (place{}) {
 		for _, number := range slot.numbers() {
 			data = binary.AppendUvarint(data, *number)
@@ -25,9 +24,12 @@ func encodeRequest(slot place, request any) []byte {
 	return data
 }
 
-func decodeRequest(message ww.Message) (rpc raft.RPC, slot place) {
+func decodeRequest(message ww.Message) (rpc raft.RPC, slot place, err error) {
 	rpc.Command = newRequest(message.Kind)
-	rest := sim.Decode(message.Data, rpc.Command)
+	rest, err := decode(message.Data, rpc.Command)
+	if err != nil {
+		return rpc, slot, err
+	}
 	if message.Kind == ww.InstallSnapshot {
 		rpc.Reader = bytes.NewReader(rest)
 	} else if len(rest) > 0 {
@@ -36,7 +38,7 @@ func decodeRequest(message ww.Message) (rpc raft.RPC, slot place) {
 			*number, rest = value, rest[size:]
 		}
 	}
-	return rpc, slot
+	return rpc, slot, nil
 }
 
 // The last byte of a reply says what precedes it.
@@ -47,7 +49,7 @@ func encodeReply(request any, response raft.RPCResponse) ww.Message {
 		return ww.Message{Kind: ww.PlainMessage, Data: append([]byte(err.Error()), holdsError)}
 	}
 	reply := describeReply(request, response.Response)
-	reply.Data = append(sim.Encode(response.Response), holdsResponse)
+	reply.Data = append(encode(response.Response), holdsResponse)
 	return reply
 }
 
@@ -55,8 +57,8 @@ func decodeReply(data []byte, response any) error {
 	if last := len(data) - 1; data[last] == holdsError {
 		return errors.New(string(data[:last]))
 	}
-	sim.Decode(data, response)
-	return nil
+	_, err := decode(data, response)
+	return err
 }
 
 func isHeartbeat(request any) bool {

@@ -36,7 +36,7 @@ func newSnapshotStore(n *sim.Node, faults *storeErrors) *snapshotStore {
 	s := &snapshotStore{node: n, faults: faults, saved: n.Snapshot.Index}
 	if n.Snapshot.Index != 0 {
 		restored := &snapshot{data: sim.Encode(savedState{n.Snapshot.Index, n.Snapshot.State})}
-		sim.Decode(n.Snapshot.Metadata, &restored.SnapshotMeta)
+		must(decode(n.Snapshot.Metadata, &restored.SnapshotMeta))
 		s.all = append(s.all, restored)
 	}
 	return s
@@ -115,7 +115,7 @@ func (k *snapshot) describe() ww.Snapshot {
 	var written savedState
 	sim.DecodeFromLibrary(k.data, &written)
 	return ww.Snapshot{Index: k.Index, Term: k.Term,
-		State: written.State, Metadata: sim.Encode(k.SnapshotMeta)}
+		State: written.State, Metadata: encode(k.SnapshotMeta)}
 }
 
 func (s *snapshotStore) add(k *snapshot) {

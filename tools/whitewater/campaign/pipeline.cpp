@@ -114,7 +114,7 @@ Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
     if (const auto known = examples_.find(failed.folder); known != examples_.end())
         return known->second;
     const OriginalRun original = source_.original(failed.run);
-    Example example{original.scenario, with_known_ids(original.options, failed.behind)};
+    Example example{original.scenario, with_known_ids(original.options, failed.behind), failed};
     return examples_.emplace(failed.folder, std::move(example)).first->second;
 }
 
@@ -216,6 +216,8 @@ void Pipeline::add_report(const std::string& folder) {
     const SimulationOptions options = outlasting_interrupts(example.options);
     line_.clear();
     WorkerFolderWriter writer(options, line_);
+    if (const auto verdict = upgrades_.verdict_on(example.failure))
+        writer.write(FailureFolder(folder).file(failure_files::upgrade), to_json(*verdict));
     writer.add_report(FailureFolder(folder), example.scenario, result);
     note_recording_error(writer);
     if (options_.page) options_.page->forget(folder);
@@ -274,7 +276,7 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
     const auto folder_of = [&](FailedRun failed) {
         if (!source_.can_repeat()) return FailureFolder(failed.folder);
         // Without fixed names, only the first failure with this ID and symptom has a folder so far.
-        if (!options_.has_fixed_folder_names && !has_time())
+        if (!options_.has_fixed_folder_names && !has_time() && !upgrades_.blames_upgrade(failed))
             return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
         if (!options_.has_fixed_folder_names) failed.folder = folder_of_example(failed);
         save(failed, nullptr);
@@ -286,10 +288,11 @@ std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_t
         }
         return FailureFolder(failed.folder);
     };
+    if (source_.can_repeat()) upgrades_.sample(summary_.failed_runs());
     // A shorter run makes a better example, but it needs a new folder, and time to be shrunk.
     const bool prefers_saved = options_.has_fixed_folder_names || !has_time();
     std::vector<FoundCause> causes =
-        causes_in(summary_, folder_of,
+        causes_in(summary_, folder_of, upgrades_,
                   prefers_saved ? ExamplePreference::saved : ExamplePreference::short_runs);
     if (!source_.can_repeat()) return causes;
     for (const FoundCause& cause : causes) {

@@ -19,6 +19,7 @@
 #include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/stages/run_source.hpp"
+#include "tools/whitewater/campaign/upgrade/upgrade_triage.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
@@ -44,6 +45,7 @@ class Pipeline final : public RunCounter {
 
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
+    UpgradeTriage& upgrades() { return upgrades_; }
 
     // Calls label_failures() and admit(). `test` has its triage between the two.
     void count(RunRecord record) override;
@@ -91,6 +93,7 @@ class Pipeline final : public RunCounter {
     struct Example {
         scenarios::Scenario scenario;
         SimulationOptions options;
+        scenarios::FailedRun failure;
         // The result, until its report is written.
         std::optional<scenarios::RunResult> unreported{};
     };
@@ -112,6 +115,7 @@ class Pipeline final : public RunCounter {
     const RunSource& source_;
     PipelineOptions options_;
     ProgressLine line_;
+    UpgradeTriage upgrades_{source_, line_};
     // By a failure's ID and the ID with which it began: the folder of the first such failure. It
     // becomes empty once find_causes() has reused it for an example.
     std::map<std::pair<std::string, std::string>, std::string> first_folders_;

@@ -91,7 +91,9 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
                                   fmt::format("{}\n", fmt::join(scenario.source.lines, "\n"))});
     for (const scenarios::Scenario& scenario : scenarios)
         plan.asks_for_snapshots |= features_of(scenario).contains(scenarios::Feature::snapshots);
-    plan.declared = features_declared_by(options.guest ? &options.guest->raft() : nullptr);
+    const scenarios::GuestRaft* raft = options.guest ? &options.guest->raft() : nullptr;
+    if (raft != nullptr && raft->mixed() != nullptr) raft = raft->mixed();
+    plan.declared = features_declared_by(raft);
     plan.options.known.insert(options.known.begin(), options.known.end());
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;

@@ -20,7 +20,8 @@ std::string raft_option_text(const Plan& plan) {
 // Returns --project for a project's Raft. Unlike the path of the adapter, that option rebuilds it
 // first.
 std::string raft_option_text(const SimulationOptions& options) {
-    return options.is_raft_of_project ? " --project" : raft_option_text(plan_of(options, {}));
+    if (!options.is_raft_of_project) return raft_option_text(plan_of(options, {}));
+    return " --project" + (options.guest ? upgrade_words(options.guest->source()) : "");
 }
 
 }  // namespace

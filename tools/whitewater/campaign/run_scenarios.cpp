@@ -233,6 +233,7 @@ class Runner final : RunSource {
         progress_.clear();
         if (!prints_runs()) return;
         print_failure(result);
+        print_verdict_on_upgrade(record);
         flush_output();  // before the next messages on standard error
     }
 
@@ -248,6 +249,14 @@ class Runner final : RunSource {
             fmt::format("  It begins with the same broken rule as seed {}.\n", first->second);
         print_wrapped(
             failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
+    }
+
+    void print_verdict_on_upgrade(RunRecord record) {
+        if (record.failures.empty()) return;
+        flush_output();  // the comparison may take a while
+        pipeline_.label_failures(record);
+        if (const auto verdict = pipeline_.upgrades().verdict_on(record.failures.front()))
+            print_wrapped("  " + to_text(*verdict) + "\n");
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {

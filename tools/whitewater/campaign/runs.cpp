@@ -5,6 +5,7 @@
 
 #include "scenarios/failure/project/retry.hpp"
 #include "scenarios/language/hints/hints.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -50,7 +51,8 @@ ScenarioAnswer simulate_with_features(const Scenario& scenario, ScenarioTask tas
 
 // Returns the generator of random variants of a scenario. It never varies a setting that the file
 // or --set has chosen.
-Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& options) {
+Result<Swarm> swarm_of(const ScenarioText& file, const Plan& plan,
+                       const SimulationOptions& options) {
     // Without a file, parse a placeholder. Its name is "--set", because only a setting can cause an
     // error then.
     const ScenarioText source = file.text.empty() ? ScenarioText{"--set", "wait 1s"} : file;
@@ -68,7 +70,11 @@ Result<Swarm> swarm_of(const ScenarioText& file, const SimulationOptions& option
     if (options.guest == nullptr) return swarm;
 
     const scenarios::GuestRaft& raft = options.guest->raft();
-    if (const std::string obstacle = raft.obstacle(swarm.base); !obstacle.empty())
+    // The swarm will add upgrades, so the file and the options have to suit both versions.
+    Scenario probe = swarm.base;
+    if (plan.is_swarm && raft.mixed() != nullptr)
+        probe.steps.push_back(scenarios::parse("upgrade n1", "").value().steps.front());
+    if (const std::string obstacle = raft.obstacle(probe); !obstacle.empty())
         return about(source.name, fmt::format("not applicable to {}: {}", raft.title(), obstacle));
     drop_mutation(swarm.base);
     fit_to_guest(swarm, raft);
@@ -137,7 +143,7 @@ WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>&
 Result<Runs> Runs::of(const Plan& plan, const SimulationOptions& options) {
     Runs runs(plan, options);
     for (const ScenarioText& file : plan.scenarios) {
-        Result<Swarm> swarm = swarm_of(file, options);
+        Result<Swarm> swarm = swarm_of(file, plan, options);
         if (!swarm) return swarm.errors();
         runs.swarms_.push_back(std::move(swarm.value()));
     }
@@ -178,7 +184,10 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
                              const Assignment& assignment) const {
     ScenarioTask task{
         .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
-    if (!is_measured(assignment.seed)) {
+    // The budgets assume that all servers have the same settings.
+    const bool has_same_settings =
+        std::none_of(scenario.steps.begin(), scenario.steps.end(), scenarios::new_settings_in);
+    if (!is_measured(assignment.seed) || !has_same_settings) {
         if (notes_features(assignment.seed))
             return simulate_with_features(scenario, task, assignment);
         return simulate(scenario, task, assignment);

@@ -15,6 +15,7 @@
 #include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/adapters/libraries/build_jobs.hpp"
 #include "tools/whitewater/campaign/saved/saved_verdict.hpp"
+#include "tools/whitewater/campaign/upgrade/old_version.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
@@ -179,6 +180,9 @@ void add_simulation_options(po::options_description& options) {
         "standard input and output")(
         "raft-option", po::value<std::vector<std::string>>()->composing()->value_name("NAME=VALUE"),
         "set an option that this Raft's adapter declares")(
+        "upgrade-from", text_value("OLD"),
+        "test a rolling upgrade from this version: a git revision, a folder, a built adapter, or a "
+        "release of the library")(
         "saves-first",
         "let the saves of each call take effect before its other actions; only for an adapter that "
         "reports them in the wrong order, because it hides bugs")(
@@ -216,9 +220,13 @@ std::vector<Diagnostic> read_simulation_options(const Parsed& parsed, Simulation
     if (parsed.has("raft") && parsed.has("raft-command"))
         errors.push_back(about("--raft", "cannot be combined with --raft-command"));
     // A BuildRequest takes an empty value for none, so the default version would be tested.
-    for (const std::string name : {"raft-version", "raft-source"})
+    for (const std::string name : {"raft-version", "raft-source", "upgrade-from"})
         if (parsed.has(name.c_str()) && text_of(parsed, name.c_str()).empty())
             errors.push_back(about("--" + name, "its value is empty"));
+    options.upgrade_from = text_of(parsed, "upgrade-from");
+    if (parsed.has("upgrade-from")) Guest::keep_versions_apart();
+    if (parsed.has("upgrade-from") && parsed.has("coverage"))
+        errors.push_back(about("--coverage", "cannot be combined with --upgrade-from"));
     options.terms = {.is_beyond_needs = parsed.has("beyond-needs"),
                      .saves_first = parsed.has("saves-first")};
     options.strict = parsed.has("strict");
@@ -260,6 +268,7 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
                                std::vector<scenarios::Scenario>& scenarios) {
     if (const auto errors = open_named_raft(parsed, options); !errors.empty())
         return report_errors(errors);
+    if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
     say_which_raft(parsed, options);
     return fit_to_raft(options, scenarios);
 }

@@ -44,6 +44,7 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     bool twice = false;                          // run each seed twice and compare the runs
     bool is_raft_of_project = false;             // --project has opened the guest
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the Raft can't run
+    std::string upgrade_from;                    // names the old version, which choose_raft() opens
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }

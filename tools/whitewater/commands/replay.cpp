@@ -10,6 +10,7 @@
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/upgrade/old_version.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -47,6 +48,7 @@ po::options_description replay_options() {
 // this opens the Raft first.
 Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
     if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
+    if (auto errors = add_old_version(options); !errors.empty()) return errors;
     for (const std::string& setting : options.setup)
         if (options.guest != nullptr && setting.starts_with("mutation"))
             return about("--set",

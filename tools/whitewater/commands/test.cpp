@@ -43,8 +43,9 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
     for (std::string& file : parsed.files) make_absolute(file);
     for (const char* option : {"out", "resume", "junit", "markdown", "raft", "raft-source"})
         if (parsed.has(option)) make_absolute(parsed.options.at(option).as<std::string>());
-    if (std::error_code ignored; fs::exists(text_of(parsed, "base"), ignored))
-        make_absolute(parsed.options.at("base").as<std::string>());
+    for (const char* option : {"base", "upgrade-from"})
+        if (std::error_code ignored; fs::exists(text_of(parsed, option), ignored))
+            make_absolute(parsed.options.at(option).as<std::string>());
     fs::current_path(project.path_of("."));
     project.file = scenarios::project_file;
     print_err("entering {}\n", fs::current_path().string());

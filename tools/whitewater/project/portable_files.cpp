@@ -53,6 +53,19 @@ Json source_in_project(const scenarios::Project& project, const std::string& fol
     return json;
 }
 
+// Returns the name of the folder's old version, or "". A path becomes relative to the project.
+std::string old_version_in_project(const FailureFolder& folder, const scenarios::Project& project) {
+    namespace fs = std::filesystem;
+    const Result<SavedVerdict> saved = read_verdict(folder);
+    if (!saved) return {};
+    const std::string& name = saved.value().source.source.upgrade_from;
+    const Result<std::string> directory = directory_of(saved.value().source, folder.path());
+    const fs::path path = fs::path(directory ? directory.value() : ".") / name;
+    std::error_code ignored;
+    if (name.empty() || !fs::exists(path, ignored)) return name;
+    return fs::proximate(path, project.path_of("."), ignored);
+}
+
 }  // namespace
 
 std::string without_paths_in_comments(std::string_view scenario) {
@@ -80,8 +93,11 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
             json.at("findings").at(0),
             {"verdict", "id", "signature", "gravity", "sentence", "event", "line"}));
         // A project that names neither tests Whitewater's own Raft, which has no source to find.
-        if (project.raft || project.command)
+        if (project.raft || project.command) {
             verdict["raft_source"] = source_in_project(project, to);
+            if (const std::string name = old_version_in_project(folder, project); !name.empty())
+                verdict["raft_source"]["upgrade_from"] = name;
+        }
         files[failure_files::verdict] = scenarios::readable_json(verdict);
     });
     if (!errors.empty()) return errors;

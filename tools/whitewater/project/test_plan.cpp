@@ -8,6 +8,8 @@
 
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/programs/pipe.hpp"
+#include "tools/whitewater/campaign/upgrade/old_version.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -40,10 +42,10 @@ class TestPlanner {
     TestPlanner(TestPlan& plan, Parsed parsed) : plan_(plan), parsed_(std::move(parsed)) {}
 
     Mistakes read() {
-        for (const auto step :
-             {&TestPlanner::read_options, &TestPlanner::read_profile,
-              &TestPlanner::read_kept_and_baseline, &TestPlanner::open_raft,
-              &TestPlanner::check_with_raft, &TestPlanner::read_scenarios, &TestPlanner::read_base})
+        for (const auto step : {&TestPlanner::read_options, &TestPlanner::read_profile,
+                                &TestPlanner::read_kept_and_baseline, &TestPlanner::open_raft,
+                                &TestPlanner::check_with_raft, &TestPlanner::open_old_versions,
+                                &TestPlanner::read_scenarios, &TestPlanner::read_base})
             if (errors_.empty()) (this->*step)();
         return errors_;
     }
@@ -158,13 +160,24 @@ class TestPlanner {
 
     bool has_base() const { return base_ && base_.text != no_base; }
 
+    std::vector<scenarios::KeptExample> kept_upgrades() const {
+        std::vector<scenarios::KeptExample> examples;
+        for (const scenarios::KeptFailure& kept : plan_.kept)
+            for (const scenarios::KeptExample& example : kept.examples)
+                if (!example.upgrade_from.empty()) examples.push_back(example);
+        return examples;
+    }
+
     void open_raft() {
-        if (has_base()) Guest::keep_versions_apart();
-        const Mistakes errors = open_raft_of(project_, parsed_, plan_.options);
+        if (has_base() || !kept_upgrades().empty()) Guest::keep_versions_apart();
+        take_errors_of_build("the change", open_raft_of(project_, parsed_, plan_.options));
+    }
+
+    void take_errors_of_build(const char* version, const Mistakes& errors) {
         if (errors.empty()) return;
         // The summary must not replace a scenario, so it needs to know them.
         read_scenarios();
-        if (errors_.empty()) summarize_failed_build("the change", errors.front());
+        if (errors_.empty()) summarize_failed_build(version, errors.front());
         errors_ = errors;
     }
 
@@ -185,6 +198,33 @@ class TestPlanner {
 
     void check_with_raft() {
         errors_ = mistakes_in(project_, plan_.kept, run_options(plan_.options).guest);
+    }
+
+    // A kept failure upgrades from the version with which it was found, whatever --upgrade-from
+    // says.
+    void open_old_versions() {
+        for (const scenarios::KeptExample& example : kept_upgrades())
+            if (errors_.empty()) errors_ = open_old_version_of(example);
+        if (!errors_.empty()) return;
+        take_errors_of_build("the old version", add_old_version(plan_.options));
+    }
+
+    Mistakes open_old_version_of(const scenarios::KeptExample& example) {
+        // The change, its base, its build for coverage, and --upgrade-from need a place, too.
+        constexpr std::size_t most_versions = programs::most_open_pipes - 4;
+        std::shared_ptr<Guest>& guest = plan_.kept_upgrades[example.upgrade_from];
+        if (plan_.kept_upgrades.size() > most_versions)
+            return {about(
+                example.folder,
+                fmt::format("kept failures can upgrade from at most {} versions", most_versions))};
+        if (guest == nullptr) {
+            const auto opened = guest_upgraded_from(example.upgrade_from, plan_.options);
+            if (!opened)
+                return {about(example.folder, "this failure needs its old version, but " +
+                                                  opened.errors().front().message)};
+            guest = opened.value();
+        }
+        return mistakes_in(project_, {{.examples = {example}}}, &guest->raft());
     }
 
     // Opens the version to compare with, if the command line or the profile names one. An error is

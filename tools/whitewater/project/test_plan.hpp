@@ -14,6 +14,8 @@ namespace whitewater::tools {
 struct TestPlan {
     scenarios::Project project;
     std::vector<scenarios::KeptFailure> kept;
+    // The Raft with each old version from which a kept failure upgrades, by that version's name.
+    std::map<std::string, std::shared_ptr<Guest>> kept_upgrades;
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 

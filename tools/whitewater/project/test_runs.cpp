@@ -40,10 +40,12 @@ Runs runs_of_search(const TestPlan& test) {
 SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
     SimulationOptions options = static_cast<const SimulationOptions&>(test.options);
     example.add_options_to(options);
-    // Persistent workers keep the `strict` and `fail_on` with which they started. An example that
-    // was saved with other values needs its own workers.
+    if (!example.upgrade_from.empty()) options.guest = test.kept_upgrades.at(example.upgrade_from);
+    // Persistent workers keep the Raft, the `strict`, and the `fail_on` with which they started. An
+    // example that was saved with other values needs its own workers.
     if (options.persistent_workers &&
-        (options.strict != test.options.strict || options.fail_on != test.options.fail_on))
+        (options.guest != test.options.guest || options.strict != test.options.strict ||
+         options.fail_on != test.options.fail_on))
         options.persistent_workers = std::make_shared<PersistentWorkers>();
     return options;
 }

@@ -73,7 +73,8 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
             {"advice", failure.advice},
             {"notes", failure.notes},
             {"first_difference", text_or_null(failure.first_difference)},
-            {"resembles", resemblance_sentences(failure)}};
+            {"resembles", resemblance_sentences(failure)},
+            {"belongs_to", text_or_null(failure.upgrade ? name_of(failure.upgrade->owner) : "")}};
 }
 
 nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
@@ -177,6 +178,7 @@ std::vector<std::string> facts_about(const ListedFailure& failure, Length length
     };
     if (!failure.finding.hint.empty() && !failure.was_printed)
         facts.push_back("Hint: " + failure.finding.hint);
+    if (failure.upgrade) facts.push_back(to_text(*failure.upgrade));
     add("Seen with: ", failure.needs, Length::complete);
     if (!failure.harm.empty())
         facts.push_back(length == Length::brief ? short_harm_note(failure.harm) : failure.harm);

@@ -5,11 +5,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <set>
 #include <string>
 #include <tuple>
 #include <vector>
 
+#include "scenarios/failure/triage/upgrade_verdict.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/support/words.hpp"
 
@@ -48,6 +50,7 @@ struct ListedFailure {
     std::vector<SimilarBug> resembles{};
     // For a failed step in a test with a base: the files that have this step.
     std::set<std::string> scenario_files{};
+    std::optional<scenarios::UpgradeVerdict> upgrade{};  // if its run had two versions
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }

@@ -18,6 +18,9 @@ import (
 // time.Time keeps its instant, and the name and offset of its zone. As over a real network, the
 // receiver gets a copy of what each pointer points to. So io.EOF arrives with its text, but ==
 // tells it from the original.
+//
+// In a run with two versions, both need the same fields, and an interface can hold only a string,
+// bytes, or a plain number. Otherwise, Whitewater refuses the run.
 func Encode(value any) []byte { return codec.Exact.Encode(value) }
 
 // Decode sets the value that target points to, which must have the type that Encode got. It returns
@@ -27,6 +30,18 @@ func Decode(data []byte, target any) (rest []byte) { return codec.Exact.Decode(d
 // DecodeFromLibrary is like Decode, for bytes that the library may have damaged, such as a snapshot
 // that it has stored or sent. So a panic counts against the library, and not against the adapter.
 func DecodeFromLibrary(data []byte, target any) (rest []byte) { return Decode(data, target) }
+
+func init() {
+	codec.MixesVersions = func() bool {
+		n := current.Load()
+		return n != nil && n.MixesVersions
+	}
+	codec.Refuse = func(sentence string) {
+		n := current.Load()
+		n.Unobservable(sentence)
+		n.endProcess()
+	}
+}
 
 // decoder reads the header that this package puts before each message.
 type decoder []byte

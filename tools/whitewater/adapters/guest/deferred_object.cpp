@@ -140,12 +140,13 @@ void DeferredObject::hold_file() {
 
 // Loads the object by its real path, because it may find libraries beside it. Only if a build has
 // replaced that file, it uses the one that hold_file() has kept open.
-const ww_raft& DeferredObject::load() const {
+const ww_raft& DeferredObject::load(Loader loader) const {
     const std::string held = path_of_descriptor(held_file_);
     std::error_code ignored;
     const bool is_replaced = held_file_ >= 0 && !std::filesystem::equivalent(file_, held, ignored);
-    const Result<const ww_raft*> loaded = programs::load_shared_object(is_replaced ? held : file_);
-    CHECK(bool(loaded), "the adapter has changed while the test was running");
+    const Result<const ww_raft*> loaded = loader(is_replaced ? held : file_);
+    CHECK(bool(loaded), "the adapter has changed while the test was running: {}",
+          loaded.errors().front().message);
     return *loaded.value();
 }
 

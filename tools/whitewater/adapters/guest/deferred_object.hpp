@@ -30,8 +30,9 @@ class DeferredObject {
 
     // Makes load() use the present file, even if the user builds again while the test runs.
     void hold_file();
-    // Loads the object into this process.
-    const ww_raft& load() const;
+    // Loads the object into this process, with a function of shared_object.hpp.
+    using Loader = Result<const ww_raft*> (*)(const std::string& file);
+    const ww_raft& load(Loader loader) const;
 
   private:
     DeferredObject(std::string file, Reader& description);

@@ -10,6 +10,8 @@
 #include <utility>
 
 #include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/programs/child.hpp"
 #include "scenarios/programs/pipe.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "sim/base/hash.hpp"
@@ -168,14 +170,15 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
 
 kv::ConsensusFactory Guest::factory() {
     return [this, create = raft_.factory()](const raft::Settings& settings) {
+        if (old_version_ != nullptr) programs::Child::forbid_shared_memory();
         load();
-        return create(settings);
+        return settings.mixes_versions ? server_of_mixed_cluster(settings) : create(settings);
     };
 }
 
 void Guest::load() {
     if (deferred_ == nullptr || has_loaded_) return;
-    raft_ = scenarios::GuestRaft(on_terms(deferred_->load(), terms_));
+    raft_.use_functions_of(on_terms(deferred_->load(loader_), terms_));
     has_loaded_ = true;
 }
 
@@ -203,6 +206,10 @@ std::vector<scenarios::Exemption> Guest::keep_runnable(
         }
         if (drop_mutation(scenario))
             changes.insert("'mutation' lines are ignored: they only apply to Whitewater's Raft");
+        if (has_old_version() && !mixes_versions(scenario))
+            changes.insert(
+                "a scenario without 'upgrade' runs only the new version, unless a search adds that "
+                "step");
         scenarios::Scenario fitted = scenario;  // each run fits it again
         changes.merge(raft_.fit(fitted));
         return false;

@@ -50,6 +50,19 @@ class Guest {
     static Result<std::shared_ptr<Guest>> build(const std::string& name,
                                                 const BuildRequest& request, Terms terms);
 
+    // Returns this guest with an older version beside it, on which a scenario with upgrades begins.
+    // `name` is as for --upgrade-from. REQUIRES: `old_version` was opened after
+    // keep_versions_apart().
+    Result<std::shared_ptr<Guest>> upgraded_from(const Guest& old_version,
+                                                 const std::string& name) const;
+    // Does the same with the old version of `other`. Returns a plain copy if that has none.
+    Result<std::shared_ptr<Guest>> upgraded_like(const Guest& other) const;
+    bool has_old_version() const { return old_version_ != nullptr; }
+    // Returns this guest with all servers in one version, so that an upgrade is only a restart.
+    // REQUIRES: has_old_version().
+    enum class Versions : std::uint8_t { both, only_old, only_new };
+    std::shared_ptr<Guest> running(Versions versions) const;
+
     // Returns "libmine 1.4.0".
     std::string title() const { return raft_.title(); }
     // Returns "libmine 1.4.0, 5f0c21ab". The digits identify the file, or the files that the
@@ -83,6 +96,8 @@ class Guest {
 
     Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms);
 
+    std::unique_ptr<raft::Consensus> server_of_mixed_cluster(const raft::Settings& settings);
+
     scenarios::GuestRaft raft_;
     Terms terms_;
     std::shared_ptr<DeferredObject> deferred_;
@@ -91,6 +106,13 @@ class Guest {
     scenarios::RaftSource source_;
     std::string option_;
     std::optional<BuiltAdapter> built_;
+    DeferredObject::Loader loader_ = programs::load_shared_object;
+
+    // Only with an old version; see two_versions.cpp.
+    std::shared_ptr<Guest> old_version_;
+    Versions versions_ = Versions::both;
+    std::optional<scenarios::GuestRaft>
+        upgraded_;  // the new version, as it runs beside the old one
 };
 
 }  // namespace whitewater::tools

@@ -60,38 +60,66 @@ std::string title_of_commit(const std::string& name, const std::string& commit) 
     return fmt::format("{} ({:.7})", name, commit);
 }
 
+// The words for the two uses of an older version.
+struct VersionUse {
+    std::string_view option;
+    std::string_view noun;
+    std::string_view way_out;
+    bool is_compared = false;
+};
+constexpr VersionUse as_base{"--base", "the base", ", or test without one: --base none", true};
+constexpr VersionUse as_old_version{"--upgrade-from", "the old version", ""};
+
 class BaseOpener {
   public:
-    BaseOpener(const std::string& name, const Project& project, Guest::Terms terms)
-        : name_(name), project_(project), terms_(terms) {}
+    BaseOpener(const std::string& name, const Project& project, Guest::Terms terms,
+               const VersionUse& use)
+        : name_(name), project_(project), terms_(terms), use_(use) {}
 
     // Opens the base. Its name may be a git revision, a folder, a shared object, or a released
     // version of the library, in this order of preference.
     Result<Base> open() const {
         std::error_code ignored;
-        if (const auto commit = commit_named(name_, folder_)) return open_revision(*commit);
-        if (fs::equivalent(name_, folder_, ignored) || fs::equivalent(name_, change_.file, ignored))
-            return about("--base", fmt::format("{} is the change itself", name_));
+        // Somebody tests `--raft @etcd --upgrade-from v3.6.0` in the repository of their own
+        // application. Its tag v3.6.0 has nothing to do with the library.
+        const bool is_of_registry =
+            is_library_ && change_.checkout.empty() && looks_like_version(name_);
+        if (use_.is_compared || !is_of_registry)
+            if (const auto commit = commit_named(name_, folder_)) return open_revision(*commit);
+        const bool is_change =
+            fs::equivalent(name_, folder_, ignored) || fs::equivalent(name_, change_.file, ignored);
+        if (is_change && use_.is_compared)
+            return mistake(fmt::format("{} is the change itself", name_));
         if (fs::is_directory(name_, ignored)) {
             const BaseFiles files = files_of_folder();
             return with_sources(base_from(open_in(files), name_), files);
         }
-        if (fs::is_regular_file(name_, ignored))
-            return base_from(Guest::open(name_, terms_), name_);
+        if (fs::is_regular_file(name_, ignored)) return base_from(open_file(), name_);
         if (is_library_ && looks_like_version(name_))
             return base_from(Guest::build(change_.file, {.version = name_}, terms_), name_);
-        return about("--base", why_unknown());
+        return mistake(why_unknown());
     }
 
     // Returns the changed Raft's sources: the library's checkout, or else the project's folder.
     const fs::path& folder() const { return folder_; }
 
+    Diagnostic mistake(const std::string& message) const {
+        return about(std::string(use_.option), message);
+    }
+
   private:
+    // Opens a shared object or, if the changed version is a command, starts a program.
+    OpenedRaft open_file() const {
+        if (change_.command.empty() || programs::is_shared_object(name_))
+            return Guest::open(name_, terms_);
+        return Guest::start(shell_word(fs::path(".") / name_), terms_);
+    }
+
     // Opens the base at a commit. If that can't be built, an earlier release may take its place.
     Result<Base> open_revision(const std::string& commit) const {
-        warn_of_later_commits(commit);
+        if (use_.is_compared) warn_of_later_commits(commit);
         const Result<BaseFiles> files = files_of_commit(commit, folder_);
-        if (!files) return files.errors();
+        if (!files) return mistake(files.errors().front().message);
         Result<Base> base = base_from(open_in(files.value()), title_of_commit(name_, commit));
         if (base)
             base.value().is_unchanged_head =
@@ -105,7 +133,7 @@ class BaseOpener {
     // Returns the newest release before the commit that can be built, if the project asks for that.
     std::optional<Base> open_release_before(const std::string& commit) const {
         constexpr std::size_t most_tries = 5;
-        if (project_.base_fallback.text != "release") return std::nullopt;
+        if (project_.base_fallback.text != "release" || !use_.is_compared) return std::nullopt;
         std::vector<std::string> tags = releases_before(commit, folder_);
         if (tags.empty())
             print_err("there is no release to fall back to; 'git fetch --tags' may bring one\n");
@@ -138,13 +166,11 @@ class BaseOpener {
     Result<Base> base_from(const OpenedRaft& raft, const std::string& title) const {
         if (raft) return Base{raft.value(), name_, title};
         const Diagnostic& error = raft.errors().front();
-        if (error.place.file == "--base" || error.place.line != 0) return raft.errors();
+        if (error.place.file == use_.option || error.place.line != 0) return raft.errors();
         const bool is_option = error.place.file.starts_with("--");
-        return about(
-            "--base",
-            fmt::format("the base {} doesn't work: {}{}; name another one, or test without "
-                        "one: --base none",
-                        name_, is_option ? "" : error.place.file + ": ", error.message));
+        return mistake(fmt::format("{} {} doesn't work: {}{}; name another one{}", use_.noun, name_,
+                                   is_option ? "" : error.place.file + ": ", error.message,
+                                   use_.way_out));
     }
 
     // Returns the files for a --base that is a folder. If the project is in repo/raft, and --base
@@ -193,13 +219,14 @@ class BaseOpener {
         Result<Project> base_project = has_project ? scenarios::read_project(own_file) : project_;
         if (!base_project) return base_project.errors();
         if (names_absolute_path_in(folder_, base_project.value()))
-            return about(fs::weakly_canonical(folder_),
-                         "the base names this folder of the change; use relative paths");
+            return about(
+                fs::weakly_canonical(folder_),
+                fmt::format("{} names this folder of the change; use relative paths", use_.noun));
         // If the version to compare with has no whitewater.toml, it is older than the adapter. It
         // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
         if (!has_project) {
-            print_err("the base has no {}, so it gets that of the change\n",
+            print_err("{} has no {}, so it gets that of the change\n", use_.noun,
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
@@ -207,12 +234,12 @@ class BaseOpener {
                                ProjectCopy::Purpose::base);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
         if (base_project.value().build && !copy.is_whole())
-            if (const auto mistake = build(copy)) return *mistake;
+            if (const auto error = build(copy)) return *error;
         // A project's relative paths start at its file, so this makes them point into the copy.
         base_project.value().file = copy.folder() / scenarios::project_file;
         const RaftSource raft = raft_of(base_project.value());
         if (raft.is_empty()) return about(own_file, "it names no Raft");
-        if (const auto mistake = shares_code_with(raft)) return *mistake;
+        if (const auto error = shares_code_with(raft)) return *error;
         // open_library() can fall back to other adapters if the base's own doesn't fit.
         const bool is_built_library =
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
@@ -223,11 +250,11 @@ class BaseOpener {
     }
 
     std::optional<Diagnostic> build(const ProjectCopy& copy) const {
-        print_err("building the base in {}\n", copy.folder().string());
+        print_err("building {} in {}\n", use_.noun, copy.folder().string());
         if (const BuildOutcome outcome = copy.build(); !outcome)
-            return about("--base", fmt::format("its build has failed in {}{}; name a base that "
-                                               "builds, or test without one: --base none",
-                                               copy.folder().string(), outcome.places_text()));
+            return mistake(fmt::format("its build has failed in {}{}; name one that builds{}",
+                                       copy.folder().string(), outcome.places_text(),
+                                       use_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
         if (project_.build && !run_build(project_.build.text, folder_))
@@ -257,7 +284,7 @@ class BaseOpener {
         OpenedRaft guest = Guest::build(raft.file, request, terms_);
         for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
             if (guest || adapter.empty() || adapter == raft.file) continue;
-            print_err("that adapter doesn't fit the base; trying {}\n", adapter);
+            print_err("that adapter doesn't fit {}; trying {}\n", use_.noun, adapter);
             guest = Guest::build(adapter, request, terms_);
         }
         return guest;
@@ -269,17 +296,20 @@ class BaseOpener {
         std::error_code ignored;
         if (is_library_ || change_.file.empty()) return std::nullopt;
         if (fs::equivalent(raft.file, change_.file, ignored))
-            return about(change_.file,
-                         "the base would load this file, too; give it a relative path");
+            return about(
+                change_.file,
+                fmt::format("{} would load this file, too; give it a relative path", use_.noun));
         if (!project_.build && !fs::exists(raft.file, ignored))
             return about(change_.file,
-                         "nothing builds this for the base; whitewater.toml needs a 'build'");
+                         fmt::format("nothing builds this for {}; whitewater.toml needs a 'build'",
+                                     use_.noun));
         return std::nullopt;
     }
 
     const std::string& name_;
     const Project& project_;
     Guest::Terms terms_;
+    VersionUse use_;
     const RaftSource change_ = raft_of(project_);
     const bool is_library_ = !change_.file.empty() && names_library(change_.file);
     // True if the changed Raft is a library's checkout without a `build` script. The version to
@@ -287,6 +317,36 @@ class BaseOpener {
     const bool is_checkout_ = is_library_ && !change_.checkout.empty() && !project_.build;
     const fs::path folder_ = fs::absolute(is_checkout_ ? change_.checkout : project_.path_of("."));
 };
+
+// Opens an older version, and checks that it doesn't load a shared library of the changed one.
+// Otherwise both would run the same code, and each new bug would look old.
+Result<Base> open_older(const std::string& name, const Project& project,
+                        const SimulationOptions& options, const VersionUse& use) {
+    const BaseOpener opener(name, project, options.terms, use);
+    if (raft_of(project).is_empty())
+        return opener.mistake("Whitewater's own Raft has no other version; name yours with --raft");
+    try {
+        Result<Base> base = opener.open();
+        if (!base) return base;
+        const Guest& change = *options.guest;
+        const Guest& older = *base.value().guest;
+        // An upgrade from the very same file is a fair test of restarts.
+        std::error_code ignored;
+        const bool is_meant_to_share = fs::equivalent(name, change.source().file, ignored);
+        const std::string shared_library = shared_library_in(opener.folder(), change, older);
+        if (!shared_library.empty() && !is_meant_to_share)
+            return opener.mistake(
+                fmt::format("{} would run {}, too; find it through $ORIGIN, or link it statically",
+                            use.noun, shared_library));
+        // Workers load the change later, and the user may have built it again by then.
+        if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
+        return base;
+    } catch (const std::system_error& error) {
+        return opener.mistake(
+            fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder", use.noun,
+                        BuildCache::folder().string(), error.what()));
+    }
+}
 
 }  // namespace
 
@@ -316,34 +376,26 @@ Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Guest::Terms
     return Guest::build(raft.file, {raft.version, raft.checkout}, terms);
 }
 
-// Opens the base, and checks that it doesn't load a shared library of the changed version.
-// Otherwise both would run the same code, and each new bug would look old.
+std::optional<Project> project_of(const RaftSource& raft) {
+    const Result<Project> project = project_here();
+    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
+    return project.value();
+}
+
+// With --upgrade-from, the base is upgraded from the same version as the change.
 Result<Base> open_base(const std::string& name, const Project& project,
                        const SimulationOptions& options) {
-    if (raft_of(project).is_empty())
-        return about("--base",
-                     "Whitewater's own Raft has no other version; name yours with --raft");
-    try {
-        const BaseOpener opener(name, project, options.terms);
-        Result<Base> base = opener.open();
-        if (!base) return base;
-        const Guest& change = *options.guest;
-        const std::string shared_library =
-            shared_library_in(opener.folder(), change, *base.value().guest);
-        if (!shared_library.empty())
-            return about(
-                "--base",
-                fmt::format(
-                    "the base would run {}, too; find it through $ORIGIN, or link it statically",
-                    shared_library));
-        // Workers load the change later, and the user may have built it again by then.
-        if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
-        return base;
-    } catch (const std::system_error& error) {
-        return about("--base", fmt::format("cannot copy the base to {}: {}; XDG_CACHE_HOME chooses "
-                                           "another folder",
-                                           BuildCache::folder().string(), error.what()));
-    }
+    Result<Base> base = open_older(name, project, options, as_base);
+    if (!base) return base;
+    const OpenedRaft upgraded = base.value().guest->upgraded_like(*options.guest);
+    if (!upgraded) return upgraded.errors();
+    base.value().guest = upgraded.value();
+    return base;
+}
+
+Result<Base> open_old_version(const std::string& name, const Project& project,
+                              const SimulationOptions& options) {
+    return open_older(name, project, options, as_old_version);
 }
 
 }  // namespace whitewater::tools

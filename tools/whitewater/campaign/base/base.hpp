@@ -36,6 +36,9 @@ bool names_absolute_path_in(const std::filesystem::path& folder, const scenarios
 // that.
 scenarios::Project project_for_raft(const scenarios::RaftSource& raft);
 
+// Returns the project of the working directory if it names this Raft, or else nullopt.
+std::optional<scenarios::Project> project_of(const scenarios::RaftSource& raft);
+
 // Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
 
@@ -46,5 +49,8 @@ Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, G
 // Guest::keep_versions_apart().
 Result<Base> open_base(const std::string& name, const scenarios::Project& project,
                        const SimulationOptions& options);
+// Does the same for --upgrade-from. That may name the project's Raft itself, and has no fallback.
+Result<Base> open_old_version(const std::string& name, const scenarios::Project& project,
+                              const SimulationOptions& options);
 
 }  // namespace whitewater::tools

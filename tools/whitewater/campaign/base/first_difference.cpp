@@ -9,6 +9,7 @@
 
 #include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/words.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/programs/captured_output.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
@@ -161,6 +162,8 @@ std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& sc
                                                    const scenarios::RunResult& failed,
                                                    const SimulationOptions& options) {
     if (!options.base->raft().obstacle(scenario).empty()) return std::nullopt;
+    // Each server of the comparison runs the change and the base, so none can run an old version.
+    if (mixes_versions(scenario)) return std::nullopt;
     SideBySideRun run(scenario, options);
     const auto exact = run.find(UINT64_MAX);
     if (!exact) return std::nullopt;

@@ -42,7 +42,7 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
 // example, so the runs are first sorted from the best example to the worst. It asks for an
 // example's shrunk run to learn which faults and features the cause needs.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
-                                  ExamplePreference prefer) {
+                                  const UpgradeTriage& upgrades, ExamplePreference prefer) {
     scenarios::RunList runs = summary.failed_runs();
     const auto rank = [&](const FailedRun* run) {
         const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
@@ -51,8 +51,8 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
         // The smallest rank is the best, hence the negations. The run's ID breaks ties.
-        return std::tuple(!is_first, !is_saved, urgency_of(run->finding), run->pattern.events,
-                          run->run);
+        return std::tuple(!upgrades.blames_upgrade(*run), !is_first, !is_saved,
+                          urgency_of(run->finding), run->pattern.events, run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
     for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
@@ -104,6 +104,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         // no shard has chosen as one.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
+        entry.upgrade = upgrade_verdict_in(found.folder);
         // Only a shrunk run shows what is needed. The original has most ingredients by chance.
         if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         std::set<std::string> ids;

@@ -6,6 +6,7 @@
 
 #include "scenarios/failure/cause/grouping.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/upgrade/upgrade_triage.hpp"
 
 namespace whitewater::tools {
 
@@ -22,9 +23,9 @@ enum class ExamplePreference : std::uint8_t { saved, short_runs };
 
 // Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
 // equally grave ones, the shortest. With ExamplePreference::saved, a run that has a folder goes
-// first.
+// first. A failure of the upgrade goes before all those.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
-                                  ExamplePreference prefer);
+                                  const UpgradeTriage& upgrades, ExamplePreference prefer);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);

@@ -8,10 +8,12 @@
 
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
+#include "tools/whitewater/campaign/upgrade/old_version.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/library.hpp"
@@ -97,6 +99,7 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Pa
             *path = (std::filesystem::path(directory.value()) / *path).lexically_normal();
     }
     if (names_library(source.file)) {
+        source.upgrade_from.clear();  // it gets a line of its own
         print_err("using the folder's Raft: {}\n", raft_words(source));
         return Guest::build(source.file, {source.version, source.checkout}, terms);
     }
@@ -108,6 +111,29 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Pa
     }
     print_err("loading the folder's Raft: {}\n", source.file);
     return Guest::open(source.file, terms);
+}
+
+// Puts the old version that the folder names beside the Raft, unless the command line names one.
+std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
+                                              SimulationOptions& options) {
+    const std::string& name = file.saved.source.source.upgrade_from;
+    if (name.empty() || !mixes_versions(file.scenario)) return {};
+    const Result<std::string> found = directory_of(file.saved.source, file.folder);
+    const std::filesystem::path directory = found ? found.value() : ".";
+    if (options.upgrade_from.empty()) {
+        // A folder may come from a stranger. A user who names the Raft expects no other program to
+        // run.
+        std::error_code ignored;
+        const bool is_path = std::filesystem::exists(directory / name, ignored);
+        if (is_path && names_raft(parsed))
+            return {
+                about(file.folder,
+                      fmt::format("this upgrades from {}; name that with --upgrade-from", name))};
+        options.upgrade_from = is_path ? (directory / name).lexically_normal().string() : name;
+        print_err("using the folder's old version: {}\n", options.upgrade_from);
+    }
+    if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
+    return add_old_version(options, directory);
 }
 
 // Returns whether the run shows a failure that can be shrunk.
@@ -175,11 +201,14 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
         return about(file.folder,
                      "only its test has the property that failed; run " + file.saved.test_command);
     options.terms.add(file.saved.terms.flags());
+    if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
     if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {
         Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);
         if (!guest) return guest.errors().front();
         options.guest = std::move(guest.value());
     }
+    if (const auto errors = add_saved_old_version(file, parsed, options); !errors.empty())
+        return errors.front();
     // Ignore the project's known failures. If this one is among them, the run would pass, and the
     // failure would seem to be gone.
     if (file.is_trace || !file.folder.empty()) options.known = known_option_values(parsed);

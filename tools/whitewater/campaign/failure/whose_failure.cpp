@@ -20,13 +20,6 @@ using scenarios::Suspect;
 
 namespace {
 
-// Returns the project of the working directory if it names this Raft, or else nullopt.
-std::optional<Project> project_of(const scenarios::RaftSource& raft) {
-    const Result<Project> project = project_here();
-    if (!project || !is_raft_of(project.value(), raft)) return std::nullopt;
-    return project.value();
-}
-
 // Finds out whether `options.base`, the version to compare with, has the failure, too. It may use
 // `budgets` times the events that `test` has for all its comparisons.
 Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
@@ -88,7 +81,8 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
         return cannot_tell +
                ", because another timing may only have moved it\n  to run the folder's Raft, too, "
                "and compare the two, name this one with --base\n";
-    const Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
+    Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
+    if (failed_raft) failed_raft = failed_raft.value()->upgraded_like(*options.guest);
     if (!failed_raft)
         return fmt::format("{}: {}\n", cannot_tell, failed_raft.errors().front().message);
     // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.

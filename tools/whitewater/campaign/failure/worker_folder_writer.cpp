@@ -10,6 +10,7 @@
 #include "scenarios/failure/report/found_files.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/triage/same_failure.hpp"
+#include "scenarios/failure/triage/upgrade_verdict.hpp"
 #include "scenarios/failure/words.hpp"
 #include "tools/whitewater/campaign/base/lacking.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
@@ -93,23 +94,34 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
     std::optional<Shrunk> shrunk = shrinker.shrink(scenario, scenarios::symptom_in);
-    if (!shrunk || options_.is_interrupted() || is_in_base(*shrunk) || !add(folder, *shrunk))
+    if (!shrunk || options_.is_interrupted() || has_slipped(folder, *shrunk) ||
+        !add(folder, *shrunk))
         return std::nullopt;
     return shrunk;
 }
 
-// Returns true, and says so, if the version before the change fails the shrunk run, too. Shrinking
-// has then slipped from the new bug to an old one with the same ID.
-bool WorkerFolderWriter::is_in_base(const Shrunk& shrunk) {
-    if (!options_.base || !why_cannot_run(options_.base->raft(), shrunk.scenario).empty())
-        return false;
-    SimulationOptions base_options = options_;
-    base_options.guest = options_.base;
-    if (match_in(result_in_new_process(shrunk.scenario, base_options), shrunk.finding.id) ==
+// Returns true if shrinking has slipped to an older bug with the same ID. The version before the
+// change then fails the shrunk run, too. For a failure of the upgrade, one version alone does.
+bool WorkerFolderWriter::has_slipped(const FailureFolder& folder, const Shrunk& shrunk) {
+    if (options_.base && also_fails(options_.base, "the base", shrunk)) return true;
+    const auto verdict = upgrade_verdict_in(folder);
+    if (!verdict || !verdict->blames_upgrade()) return false;
+    const Guest& guest = *options_.guest;
+    return also_fails(guest.running(Guest::Versions::only_old), "the old version alone", shrunk) ||
+           also_fails(guest.running(Guest::Versions::only_new), "the new version alone", shrunk);
+}
+
+// Returns true, and says so, if this version fails the shrunk run with the same ID.
+bool WorkerFolderWriter::also_fails(const std::shared_ptr<Guest>& version, const char* name,
+                                    const Shrunk& shrunk) {
+    if (!why_cannot_run(version->raft(), shrunk.scenario).empty()) return false;
+    SimulationOptions with_version = options_;
+    with_version.guest = version;
+    if (match_in(result_in_new_process(shrunk.scenario, with_version), shrunk.finding.id) ==
         nullptr)
         return false;
     progress_.clear();
-    print_err("the base fails the shrunk run, too, so the folder keeps the original one\n");
+    print_err("{} fails the shrunk run, too, so the folder keeps the original one\n", name);
     return true;
 }
 
@@ -120,7 +132,8 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
                                              const Shrunk& shrunk) {
     // The search starts from both scenarios: the shrunk one, and the longer one that was `found`.
     scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
-    if (options_.guest) question.missing = options_.guest->raft().unsupported_features();
+    if (options_.guest)
+        question.missing = options_.guest->raft().as_in(found).unsupported_features();
     SimulationOptions with_rule_known = options_;
     with_rule_known.known.insert(question.word);
     progress_.clear();

@@ -37,7 +37,9 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
                         const std::string& command) override;
     bool keep(const std::string& earlier, const std::string& copy) override;
 
-    bool is_in_base(const scenarios::Shrunk& shrunk);
+    bool has_slipped(const FailureFolder& folder, const scenarios::Shrunk& shrunk);
+    bool also_fails(const std::shared_ptr<Guest>& version, const char* name,
+                    const scenarios::Shrunk& shrunk);
 
     const SimulationOptions& options_;
     ProgressLine& progress_;

@@ -19,7 +19,7 @@ namespace {
 SavedRaft saved_raft_in(const Json& json) {
     return {
         {json.value("file", ""), json.contains("file") ? "" : json.at("command").get<std::string>(),
-         json.value("version", ""), json.value("checkout", "")},
+         json.value("version", ""), json.value("checkout", ""), json.value("upgrade_from", "")},
         json.at("directory").get<std::string>(),
         json.at("directory_from_folder").get<std::string>(),
         json.at("needs").get<std::vector<std::string>>()};

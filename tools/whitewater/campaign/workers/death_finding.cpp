@@ -1,7 +1,9 @@
 // Turns the crash, exit, or hang of a worker into a finding with an ID and a sentence.
 #include <fmt/format.h>
 
+#include <cerrno>
 #include <csignal>
+#include <cstdlib>
 #include <cstring>
 #include <utility>
 #include "raft/safety/old_signatures.hpp"
@@ -53,9 +55,32 @@ CrashReport with_stack(CrashReport crash, const Death& death) {
     return crash;
 }
 
+// Returns the assert() that has ended the worker, or nullopt. The old version of an upgrade has its
+// own C library, so failed_assertion.cpp doesn't see its assertions. They must get the same ID, so
+// this reads the line "whitewater: log.c:12: append: Assertion `size > 0' failed."
+std::optional<FailedAssertion> assertion_in(const Death& death) {
+    if (death.code != SIGABRT) return std::nullopt;
+    if (!death.activity.assertion.expression.view().empty()) return death.activity.assertion;
+    std::string_view rest = scenarios::last_line_of(death.output);
+    std::vector<std::string> parts;
+    for (const std::string_view separator : {": ", ":", ": ", ": Assertion `", "' failed."}) {
+        const std::size_t end = rest.find(separator);
+        if (end == std::string_view::npos) return std::nullopt;
+        parts.emplace_back(rest.substr(0, end));
+        rest.remove_prefix(end + separator.size());
+    }
+    if (parts[0] != program_invocation_short_name) return std::nullopt;
+    FailedAssertion failed;
+    failed.file = parts[1];
+    failed.line = static_cast<unsigned>(std::strtoul(parts[2].c_str(), nullptr, 10));
+    failed.function = parts[3];
+    failed.expression = parts[4];
+    return failed;
+}
+
 // Returns the finding for a failed assert(). `when` is the result of activity_text().
-Finding assertion_finding(const Death& death, const std::string& when) {
-    const FailedAssertion& failed = death.activity.assertion;
+Finding assertion_finding(const FailedAssertion& failed, const Death& death,
+                          const std::string& when) {
     const std::string expression(failed.expression.view());
     const std::string function(failed.function.view());
     const std::string file(failed.file.view());
@@ -151,8 +176,8 @@ Finding finding_for_cause(const Death& death) {
         return make_finding(
             Verdict::internal_error, "lost.killed",
             "this seed has no result: its process was killed, perhaps because memory ran out");
-    if (death.code == SIGABRT && !activity.assertion.expression.view().empty())
-        return assertion_finding(death, when);
+    if (const auto assertion = assertion_in(death))
+        return assertion_finding(*assertion, death, when);
     const char* signal = ::strsignal(death.code);
     return with_reason(
         make_finding(Verdict::safety, fmt::format("crash.{}_{}", signal_word(death.code), place),

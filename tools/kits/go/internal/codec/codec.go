@@ -10,9 +10,9 @@ import (
 	"unsafe"
 )
 
-// A Codec encodes and decodes values, and remembers the types that it has met. All servers of a run
-// share one process, so the receiver knows each type that the sender has used. Only one server runs
-// at a time, so a Codec needs no lock.
+// A Codec encodes and decodes values, and remembers the types that it has met. All servers of one
+// version share a process, so the receiver knows each type that the sender has used. Only one
+// server runs at a time, so a Codec needs no lock.
 type Codec struct {
 	coders map[reflect.Type]*coder
 	byName map[string]*coder // for the types in interfaces
@@ -38,7 +38,11 @@ func (c *Codec) Encode(value any) []byte {
 	if !v.IsValid() {
 		panic(fmt.Sprintf("sim.Encode: the message is a nil %T", value))
 	}
-	return c.coderOf(v.Type()).encode(make([]byte, 0, 64), addressOf(v), cycleCheck{})
+	self, out := c.coderOf(v.Type()), make([]byte, 0, 64)
+	if MixesVersions() {
+		out = append(out, c.headerOf(self)...)
+	}
+	return self.encode(out, addressOf(v), cycleCheck{})
 }
 
 // Decode sets the value that target points to, and returns the bytes that follow.
@@ -51,7 +55,11 @@ func (c *Codec) Decode(data []byte, target any) (rest []byte) {
 	for v = v.Elem(); v.Kind() == reflect.Pointer; v = v.Elem() {
 		v.Set(reflect.New(v.Type().Elem()))
 	}
-	return c.coderOf(v.Type()).decode(data, addressOf(v))
+	self := c.coderOf(v.Type())
+	if MixesVersions() {
+		data = c.withoutHeader(data, self)
+	}
+	return self.decode(data, addressOf(v))
 }
 
 // addressOf returns the address of a value, or of a copy if the value isn't addressable.
@@ -73,6 +81,7 @@ type (
 type coder struct {
 	typ    reflect.Type
 	name   string // empty until a value of this type is found in an interface
+	header []byte // nil until a run with two versions needs it
 	encode encoder
 	decode decoder
 }

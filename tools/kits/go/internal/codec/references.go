@@ -72,6 +72,9 @@ func (c *Codec) forInterface(self *coder) (encoder, decoder) {
 		if !content.IsValid() {
 			return appendText(out, nameOfNil)
 		}
+		if MixesVersions() {
+			requireCommonType(content.Type())
+		}
 		actual := c.coderOf(content.Type())
 		if actual.name == "" {
 			c.register(actual)

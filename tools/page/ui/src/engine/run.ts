@@ -53,6 +53,7 @@ export class Run {
   readonly logs = new Logs(this.trace.events, this.names, this.kinds);
   private readonly crashedLogs = new CrashedLogs(this.trace.events, this.names, this.kinds);
   private readonly pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
+  private readonly boots = this.kinds.byNode('boot');
   readonly operations = new Operations(this.trace, this.names, this.kinds);
   readonly messages =
     new Messages(this.trace.events, this.names, this.kinds, this.details, this.hidesLog);
@@ -140,6 +141,14 @@ export class Run {
 
   isPaused(node: number, seq: Seq): boolean {
     return isServer(node) && this.kindName(lastUpTo(this.pauses(node), seq)) === 'pause';
+  }
+
+  // Returns "old version" or "new version", as of the server's last start. Returns "" in a run with
+  // only one version.
+  version(node: number, seq: Seq): string {
+    const boot = lastUpTo(this.boots(node), seq);
+    if (this.details.flag(boot, 'old_version')) return 'old version';
+    return this.details.flag(boot, 'new_version') ? 'new version' : '';
   }
 
   role(node: number, seq: Seq): string {

@@ -93,11 +93,11 @@ function labelsOf(theme: Theme, server: ServerFacts, { conflict }: StageOptions)
   return [{ text: server.role.replace('_', '-'), color }, ...faults];
 }
 
-// Returns the words for a server's membership, lease, and leadership transfer.
+// Returns the words for a server's version, membership, lease, and leadership transfer.
 function statusOf(theme: Theme, server: ServerFacts, time: number): Label[] {
   const { leaseEnd, membership, successor } = server;
   return [
-    membership, leaseEnd > time ? 'has a lease' : '',
+    server.version, membership, leaseEnd > time ? 'has a lease' : '',
     successor ? `transfers to ${nameOf(successor)}` : '',
   ].map((text) => ({ text, color: theme.quiet }));
 }

@@ -11,6 +11,7 @@ export interface ServerFacts extends ServerState {
   timer: ElectionTimer | undefined; // only a follower has one
   isIsolated: boolean;
   membership: string; // such as "learner"; empty for a usual voter
+  version: string; // such as "old version"; empty if the run has only one
   leaseEnd: number; // when its lease ends; 0: it has none
   successor: number; // the server to which it transfers its leadership; 0: none
   faults: string[]; // the labels of its faults, such as "clock 5% fast"
@@ -31,6 +32,7 @@ function factsOf(run: Run, node: number, seq: Seq): ServerFacts {
   return {
     ...state, isIsolated: isAlone, faults: [...new Set(faults)],
     membership, leaseEnd: run.leadership.lease(node, seq)?.until ?? 0,
+    version: run.version(node, seq),
     successor: run.leadership.transfer(node, seq)?.to ?? 0,
     timer: isFollower && run.configurations.mayStand(node, seq)
       ? electionTimer(run, node, seq) : undefined,

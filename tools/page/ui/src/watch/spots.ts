@@ -77,7 +77,7 @@ export function describeServer(run: Moment['run'], node: number, seq: number): s
   if (!run.hidesLog) parts.push(s.last === 1 ? '1 entry' : `${s.last} entries`);
   if (s.last > 0)
     parts.push(s.durable >= s.last ? 'all on disk' : `${s.last - s.durable} not yet on disk`);
-  parts.push(run.configurations.membership(node, seq));
+  parts.push(run.version(node, seq), run.configurations.membership(node, seq));
   if (run.leadership.lease(node, seq)) parts.push('has a lease');
   return parts.filter(Boolean).join(', ');
 }

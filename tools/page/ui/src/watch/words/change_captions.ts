@@ -10,11 +10,13 @@ import { caption, type Priority } from './priorities.js';
 type Words = [string, string];
 type Phrase = (run: Run, seq: Seq, who: string) => Words | undefined;
 
+const quotedRequests = ['operation', 'upgrade', 'downgrade', 'restart'];
+
 const phrases: [kind: string, Priority, Phrase][] = [
   ['configured', 'leader', configuredWords],
   ['members', 'leader', committedWords],
   ['transferring', 'leader', transferWords],
-  ['requested', 'leader', (run, seq) => (run.label(seq) === 'operation'
+  ['requested', 'leader', (run, seq) => (quotedRequests.includes(run.label(seq))
     ? [`The administrator asks for “${run.printableText(seq)}”.`, ''] : undefined)],
   ['read_confirmed', 'commit', leaseWords],
   ['overloaded', 'commit', (_run, _seq, who) => [`${who} is overloaded and refuses a request.`,

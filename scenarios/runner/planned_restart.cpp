@@ -1,0 +1,63 @@
+// Executes `upgrade`, `downgrade`, and `restart ... with`: a shutdown, and a start on the same
+// disk.
+#include <fmt/format.h>
+
+#include "scenarios/language/print/print.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/step_runner.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Changes the settings of a server's next start as the step says.
+void prepare_start(const Administration& request, raft::Settings& next) {
+    if (request.changes_version())
+        next.runs_old_version = request.kind == Administration::Kind::downgrade;
+    Setup setup;
+    request.settings.apply_to(setup);
+    const raft::Settings given = cluster_settings(setup, next.seed).raft;
+    const std::set<Setting>& written = request.settings.written;
+    if (written.contains(Setting::raft_pre_vote)) next.pre_vote = given.pre_vote;
+    if (written.contains(Setting::raft_check_quorum)) next.check_quorum = given.check_quorum;
+    if (written.contains(Setting::raft_snapshot_every)) next.snapshot_every = given.snapshot_every;
+    if (written.contains(Setting::raft_keep)) next.keep = given.keep;
+    if (written.contains(Setting::raft_batch)) next.batch = given.batch;
+    if (written.contains(Setting::raft_inflight)) next.inflight = given.inflight;
+    // If an option has two values, the later one counts.
+    for (const std::string& option : given.options) {
+        std::erase(next.options, option);
+        next.options.push_back(option);
+    }
+}
+
+}  // namespace
+
+void StepRunner::begin_restart(const Administration& request, NodeSet servers, const Step& step) {
+    if (request.changes_version() && !cluster_.settings().raft.mixes_versions)
+        return fail(step, {step.at, fmt::format("'{}' needs a second version", step.text)});
+    sim::World& world = cluster_.world();
+    const auto kind = static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1);
+    const sim::Seq event =
+        cluster_.emitter().emit_request(print_restart(request, names_of(servers)), kind, servers);
+    for (const NodeId id : servers) prepare_start(request, cluster_.next_start_of(id));
+    cursor_ = Stopping{servers, &step, world.now() + recovery_bound(scenario_.setup), event};
+    world.set_cause(event);
+    if (const NodeSet running = servers & cluster_.up(); !running.is_empty())
+        world.inject(sim::OnMachines{running, Crash{CrashStyle::stopped}});
+}
+
+// n3 has lost its disk, or has left the cluster. It stays down, and gets the new version if it
+// starts for another reason. A wiped n3 that started now could vote twice in a term.
+void StepRunner::end_restart(const Stopping& stopping) {
+    if (stopping.restart == 0) return;
+    sim::World& world = cluster_.world();
+    const NodeSet gone = world.lost_disks().wiped | cluster_.departed();
+    const NodeSet servers = stopping.nodes - cluster_.up() - gone;
+    if (servers.is_empty()) return;
+    world.set_cause(stopping.restart);
+    world.inject(sim::OnMachines{servers, Restart{}});
+    world.set_cause(0);
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,58 @@
+// Lets a guest run its servers in two versions.
+//
+// The versions must share no code or variable. Two programs are two processes. Two shared objects
+// are in one process, so the old one gets a namespace of the dynamic linker for itself.
+#include <fmt/format.h>
+
+#include "scenarios/runner/adapters/common_ground.hpp"
+#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "tools/whitewater/support/files.hpp"
+
+namespace whitewater::tools {
+
+Result<std::shared_ptr<Guest>> Guest::upgraded_from(const Guest& old_version,
+                                                    const std::string& name) const {
+    const std::string problem =
+        scenarios::why_unmixable(old_version.raft_.adapter(), raft_.adapter());
+    if (!problem.empty())
+        return about("--upgrade-from", "these versions can't run in one cluster: " + problem);
+    const auto both = std::make_shared<Guest>(*this);
+    both->old_version_ = std::make_shared<Guest>(old_version);
+    both->old_version_->loader_ = programs::load_shared_object_apart;
+    both->raft_.mix_with(old_version.raft_);
+    both->source_.upgrade_from = name;
+    both->option_ += upgrade_words(both->source_);
+    // The hash follows a title's last comma, so this part has none.
+    const std::string old_hash = old_version.hash_.substr(0, old_version.hash_.find(','));
+    both->hash_ += fmt::format(" (old version: {} {})", old_version.title(), old_hash);
+    return both;
+}
+
+Result<std::shared_ptr<Guest>> Guest::upgraded_like(const Guest& other) const {
+    if (!other.has_old_version()) return std::make_shared<Guest>(*this);
+    return upgraded_from(*other.old_version_, other.source_.upgrade_from);
+}
+
+std::shared_ptr<Guest> Guest::running(Versions versions) const {
+    auto copy = std::make_shared<Guest>(*this);
+    copy->versions_ = versions;
+    return copy;
+}
+
+std::unique_ptr<raft::Consensus> Guest::server_of_mixed_cluster(const raft::Settings& settings) {
+    if (versions_ == Versions::only_new) return raft_.factory()(settings);
+    if (versions_ == Versions::only_old || settings.runs_old_version)
+        return old_version_->factory()(settings);
+    if (!upgraded_) {
+        // The old version has founded the cluster. If n3 is wiped and upgraded, its new disk must
+        // get the same first entry as the others, even if the new version would write another.
+        old_version_->load();
+        ww_raft functions = raft_.adapter().functions();
+        functions.struct_size = sizeof functions;
+        functions.bootstrap_entry = old_version_->raft_.adapter().functions().bootstrap_entry;
+        upgraded_.emplace(functions);
+    }
+    return upgraded_->factory()(settings);
+}
+
+}  // namespace whitewater::tools

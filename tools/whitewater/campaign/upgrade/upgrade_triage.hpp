@@ -1,0 +1,39 @@
+// Finds out which failures of a campaign belong to the upgrade. That labels them, and excuses none.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/failure/triage/upgrade_verdict.hpp"
+#include "tools/whitewater/campaign/stages/run_source.hpp"
+#include "tools/whitewater/support/progress.hpp"
+
+namespace whitewater::tools {
+
+class UpgradeTriage {
+  public:
+    // Both arguments must outlive this object.
+    UpgradeTriage(const RunSource& source, ProgressLine& line) : source_(source), line_(line) {}
+
+    // Compares the failure with each version alone, unless that was done before. Returns nullopt if
+    // its run has only one version, or after Ctrl-C. REQUIRES: the source can repeat its runs.
+    std::optional<scenarios::UpgradeVerdict> verdict_on(const scenarios::FailedRun& failed);
+
+    // Compares a few runs of each kind, until one belongs to the upgrade. An old bug and the
+    // upgrade may both cause stale reads, and the old bug must not stand for both.
+    void sample(const scenarios::RunList& runs);
+
+    // Returns true if the failure is known to belong to the upgrade. It starts no run.
+    bool blames_upgrade(const scenarios::FailedRun& failed) const;
+
+  private:
+    const RunSource& source_;
+    ProgressLine& line_;
+    // By the run, and the ID with which the failure began.
+    std::map<std::pair<RunId, std::string>, scenarios::UpgradeVerdict> verdicts_;
+};
+
+}  // namespace whitewater::tools
