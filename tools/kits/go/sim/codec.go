@@ -38,7 +38,7 @@ func init() {
 	}
 	codec.Refuse = func(sentence string) {
 		n := current.Load()
-		n.Unobservable(sentence)
+		n.harness.Unobservable(sentence)
 		n.endProcess()
 	}
 }

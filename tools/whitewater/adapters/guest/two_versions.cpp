@@ -41,12 +41,12 @@ std::shared_ptr<Guest> Guest::running(Versions versions) const {
 
 std::unique_ptr<raft::Consensus> Guest::server_of_mixed_cluster(const raft::Settings& settings) {
     if (versions_ == Versions::only_new) return raft_.factory()(settings);
+    old_version_->load();
     if (versions_ == Versions::only_old || settings.runs_old_version)
-        return old_version_->factory()(settings);
+        return old_version_->raft_.factory()(settings);
     if (!upgraded_) {
         // The old version has founded the cluster. If n3 is wiped and upgraded, its new disk must
         // get the same first entry as the others, even if the new version would write another.
-        old_version_->load();
         ww_raft functions = raft_.adapter().functions();
         functions.struct_size = sizeof functions;
         functions.bootstrap_entry = old_version_->raft_.adapter().functions().bootstrap_entry;
