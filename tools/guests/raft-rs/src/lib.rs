@@ -137,7 +137,7 @@ impl Adapter {
     /// wait for that.
     fn use_priority(&mut self) {
         if let Some(priority) = self.settings.priority.filter(|_| self.node.raft.term > 0) {
-            self.node.set_priority(priority);
+            version::set_priority(&mut self.node, priority);
         }
     }
 }

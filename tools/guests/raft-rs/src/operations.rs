@@ -2,7 +2,7 @@
 //! `do request-snapshot on n2`.
 
 use crate::adapter::Adapter;
-use crate::options;
+use crate::{options, version};
 
 /// An operation on a server. The second argument is a random number for its choices.
 type Operation = fn(&mut Adapter, u64);
@@ -14,8 +14,10 @@ const OPERATIONS: &[(&str, Operation)] = &[
     ("ping", |adapter, _| adapter.node.ping()),
     ("retry-read", |adapter, _| adapter.retry_read()),
     ("set-priority", Adapter::change_priority),
+    #[cfg(not(feature = "raft06"))]
     ("resize-inflight", Adapter::resize_inflight),
     ("group-commit", Adapter::begin_group_commit),
+    #[cfg(not(feature = "raft06"))]
     ("pause-follower", Adapter::pause_follower),
     ("reconfigure", Adapter::reconfigure),
     ("reject-change", Adapter::propose_rejected_change),
@@ -37,7 +39,7 @@ impl Adapter {
     /// waits for a snapshot already.
     fn request_snapshot(&mut self) {
         if self.settings.requests_snapshots {
-            let _ = self.node.request_snapshot();
+            let _ = version::request_snapshot(&mut self.node);
         }
     }
 
@@ -52,11 +54,12 @@ impl Adapter {
     fn change_priority(&mut self, random: u64) {
         if let Some(priority) = &mut self.settings.priority {
             *priority = options::priority(random);
-            self.node.set_priority(*priority);
+            version::set_priority(&mut self.node, *priority);
         }
     }
 
     /// Narrows or restores the windows of all followers, and frees the memory of the idle ones.
+    #[cfg(not(feature = "raft06"))]
     fn resize_inflight(&mut self, random: u64) {
         let raft = &mut self.node.raft;
         let size = [1, 2, 4, usize::MAX][random as usize % 4].min(raft.max_inflight);
@@ -68,6 +71,7 @@ impl Adapter {
 
     /// Closes the window of a random member for an election timeout, as TiKV does if that server's
     /// disk is full.
+    #[cfg(not(feature = "raft06"))]
     fn pause_follower(&mut self, random: u64) {
         let member = self.members[random as usize % self.members.len()].id;
         if self.paused.is_none() && member != self.node.raft.id {
@@ -77,6 +81,7 @@ impl Adapter {
     }
 
     pub fn resume_follower(&mut self) {
+        #[cfg(not(feature = "raft06"))]
         if let Some((member, _)) = self.paused.take_if(|(_, end)| *end <= self.now) {
             let size = self.node.raft.max_inflight;
             self.node.raft.adjust_max_inflight_msgs(member, size);

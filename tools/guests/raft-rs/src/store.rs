@@ -4,12 +4,13 @@ use std::cell::RefCell;
 use std::time::{Duration, Instant};
 
 use protobuf::{Message as _, ProtobufEnum};
+use raft::StorageError;
 use raft::prelude::*;
-use raft::{GetEntriesContext, StorageError};
 use whitewater::Start;
 use whitewater::disk::{self, EntryKind, Save};
 
 use crate::configuration;
+use crate::version::GetEntriesContext;
 
 /// The key for the commit index. A restarted server finds its members by applying entries.
 const COMMIT: &str = "commit";
@@ -124,12 +125,13 @@ impl Storage for Store {
         low: u64,
         high: u64,
         max_size: impl Into<Option<u64>>,
-        context: GetEntriesContext,
+        #[cfg(not(feature = "raft06"))] context: GetEntriesContext,
     ) -> raft::Result<Vec<Entry>> {
         if low < disk::first_index() {
             return Err(StorageError::Compacted.into());
         }
         assert!(high <= disk::last_index() + 1, "the library reads beyond the log");
+        #[cfg(not(feature = "raft06"))]
         if self.fetches_later && low <= self.commit && context.can_async() {
             let wait = if self.queues_fetches { whitewater::apply_delay() } else { Duration::ZERO };
             self.fetches.borrow_mut().push((Instant::now() + wait + FETCH_TIME, context));
@@ -164,7 +166,11 @@ impl Storage for Store {
 
     /// A new member would refuse a snapshot that doesn't name it. So after a change of members,
     /// the library has to wait for the next one.
-    fn snapshot(&self, request_index: u64, _to: u64) -> raft::Result<Snapshot> {
+    fn snapshot(
+        &self,
+        request_index: u64,
+        #[cfg(not(feature = "raft06"))] _to: u64,
+    ) -> raft::Result<Snapshot> {
         let needed = request_index.max(self.members_index);
         let Some(saved) = disk::snapshot().filter(|saved| saved.index >= needed) else {
             whitewater::take_snapshot(needed);
@@ -184,6 +190,7 @@ pub fn finish_fetches(node: &mut RawNode<Store>, now: Instant) {
     while node.store().end_of_fetch().is_some_and(|end| end <= now) {
         let (_, context) = node.mut_store().fetches.get_mut().remove(0);
         node.mut_store().fetches_later = false;
+        #[cfg(not(feature = "raft06"))]
         node.on_entries_fetched(context);
         node.mut_store().fetches_later = true;
     }

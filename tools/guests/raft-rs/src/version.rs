@@ -1,12 +1,22 @@
-//! The differences between 0.7.0 and a later checkout, which gets the feature `unreleased`.
+//! The differences from 0.7.0 of a later checkout, which gets the feature `unreleased`, and of
+//! 0.6.0, which gets `raft06`.
 
-use raft::{Config, Raft};
+use raft::{Config, Raft, RawNode};
 use whitewater::{Start, Switch};
 
 use crate::store::Store;
 
 /// Whether the library has `disable_proposal_forwarding`.
 pub const CAN_DISABLE_FORWARDING: bool = cfg!(feature = "unreleased");
+
+/// The values of the option `async-fetch`. 0.6.0 can't read entries in the background.
+pub const FETCHES: &[&str] =
+    if cfg!(feature = "raft06") { &["off"] } else { &["off", "on", "queued"] };
+
+#[cfg(not(feature = "raft06"))]
+pub use raft::GetEntriesContext;
+#[cfg(feature = "raft06")]
+pub type GetEntriesContext = ();
 
 pub const OPTIONS: &[Switch] = &[
     // The number of committed entries that a leader may apply before its own disk has them.
@@ -26,6 +36,21 @@ pub fn config(start: &Start) -> Config {
         disable_proposal_forwarding: start.option("forwarding") == "off",
         ..Config::new(start.id)
     }
+}
+
+/// 0.6.0 has no negative priorities.
+pub fn set_priority(node: &mut RawNode<Store>, priority: i64) {
+    #[cfg(feature = "raft06")]
+    let priority = priority.try_into().unwrap_or(0);
+    node.set_priority(priority);
+}
+
+/// 0.6.0 lets its caller choose the index, so it gets the one that 0.7.0 chooses.
+pub fn request_snapshot(node: &mut RawNode<Store>) -> raft::Result<()> {
+    node.request_snapshot(
+        #[cfg(feature = "raft06")]
+        node.raft.raft_log.last_index(),
+    )
 }
 
 /// The library's settings that it resets whenever it becomes a follower, and at its start.
