@@ -143,6 +143,10 @@ const (
 
 	// SupportsFileFaults says that the adapter obeys Harness.FileFaults. Package sim sets this.
 	SupportsFileFaults
+	_ // WW_SUPPORTS_SAVE_ERRORS, which this kit doesn't offer
+
+	// SupportsForcedCluster says that the adapter obeys Start.ForcesCluster.
+	SupportsForcedCluster
 )
 
 // Term returns the term number for a round and a candidate, for a Raft with the feature
@@ -191,6 +195,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Supports >= SupportsForcedCluster {
+		return 12
+	}
 	if r.Supports >= SupportsFileFaults || r.Checked != (CheckedFiles{}) || r.RotOption != "" {
 		return 11
 	}
@@ -214,8 +221,12 @@ func (r Raft) headerVersion() uint64 {
 }
 
 // offeredTo returns the description for a Whitewater with this version of whitewater.h. One before
-// version 11 can't damage files or fail a single one, so the adapter runs there without those.
+// version 12 can't force a new cluster, and one before 11 can't damage files or fail a single one.
+// So the adapter runs there without those.
 func (r Raft) offeredTo(headerVersion uint64) Raft {
+	if headerVersion < 12 {
+		r.Supports &^= SupportsForcedCluster
+	}
 	if headerVersion < 11 {
 		r.Supports &^= SupportsFileFaults
 		r.Checked, r.RotOption = CheckedFiles{}, ""

@@ -1,4 +1,4 @@
-// Tests the frames of header version 8.
+// Tests the frames of header versions 8 and 12.
 
 package ww
 
@@ -13,6 +13,13 @@ func TestOnlyAnAdapterThatNeedsVersion8DeclaresIt(t *testing.T) {
 	}
 	expectEqual(t, uint64(NeedsThreeVoters), uint64(256))
 	expectEqual(t, Raft{Needs: NeedsThreeVoters}.headerVersion(), uint64(8))
+}
+
+func TestAForcedClusterIsOfferedOnlyFromVersion12On(t *testing.T) {
+	raft := Raft{Supports: SupportsReads | SupportsForcedCluster}
+	expectEqual(t, uint64(raft.offeredTo(12).Supports), uint64(1<<33|SupportsReads))
+	expectEqual(t, raft.offeredTo(12).headerVersion(), uint64(12))
+	expectEqual(t, helloOf(raft.offeredTo(11)), helloOf(Raft{Supports: SupportsReads}))
 }
 
 func TestTheFinishedPartsOfTheLabAreTheHighestBitsOfSupports(t *testing.T) {
