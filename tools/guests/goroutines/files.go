@@ -27,9 +27,10 @@ func init() {
 	})
 }
 
-// withFiles adds the options `store` and `rot` to an adapter, and returns the arguments for sim.Main.
+// withFiles adds the options `store` and `rot` to an adapter, and forced clusters. It returns the
+// arguments for sim.Main.
 func withFiles(adapter sim.Adapter) (sim.Adapter, func(*sim.Node) sim.Server) {
-	adapter.Supports |= ww.SupportsFiles | ww.SupportsShutdown
+	adapter.Supports |= ww.SupportsFiles | ww.SupportsShutdown | ww.SupportsForcedCluster
 	adapter.Options = []ww.Option{{Name: "store", Values: "save files"}}
 	adapter.FilesOption = "store"
 	adapter.Checked = ww.CheckedFiles{Log: "data/log", Meta: "data/meta"}
@@ -39,11 +40,16 @@ func withFiles(adapter sim.Adapter) (sim.Adapter, func(*sim.Node) sim.Server) {
 		adapter.Version, adapter.FilesOption = string(mistake), ""
 		adapter.Options[0].Values = "files"
 	}
+	if forceMistake != "" {
+		adapter.Version = forceMistake
+	}
 	return adapter, func(n *sim.Node) sim.Server {
 		if n.HasFiles() {
 			return startWithFiles(n)
 		}
-		return start(n)
+		s := &server{node: n}
+		s.startOrForce(s, savedState(n))
+		return s
 	}
 }
 
@@ -58,13 +64,37 @@ func startWithFiles(n *sim.Node) *serverWithFiles {
 	if err != nil {
 		n.Halt(err)
 	}
-	n.Recover(func() (ww.Save, error) {
-		return ww.Save{Term: uint64(saved.Term), VotedFor: uint64(saved.VotedFor),
-			FirstIndex: 1, Entries: entriesOf(saved.Log...)}, nil
-	})
 	s := &serverWithFiles{server{node: n}, files}
-	s.startRaft(s, saved)
+	n.Recover(func() (ww.Save, error) {
+		keys, err := s.readIndexes()
+		return ww.Save{Term: uint64(saved.Term), VotedFor: uint64(saved.VotedFor),
+			FirstIndex: 1, Entries: entriesOf(saved.Log...), Keys: keys}, err
+	})
+	s.startOrForce(s, saved)
 	return s
+}
+
+// readIndexes returns the indexes that force.go has saved, and also puts them into Node.Keys.
+func (s *serverWithFiles) readIndexes() (keys []ww.Key, _ error) {
+	for _, name := range []string{ww.CommittedKey, cutKey} {
+		index, err := s.store.Index(name)
+		if err != nil {
+			return nil, err
+		}
+		if index != 0 {
+			key := indexKey(name, index)
+			keys = append(keys, key)
+			s.node.Keys[name] = key.Value
+		}
+	}
+	return keys, nil
+}
+
+func (s *serverWithFiles) saveIndex(name string, index int) {
+	change := ww.Save{Keys: []ww.Key{indexKey(name, index)}}
+	s.retry(func() error {
+		return s.node.Persist(change, func() error { return s.store.SaveIndex(name, index) })
+	})
 }
 
 // Save writes either the new entries, or the term and the vote. The Raft never changes both.

@@ -27,12 +27,17 @@ type server struct {
 }
 
 func start(n *sim.Node) *server {
-	s, saved := &server{node: n}, raft.State{Term: int(n.Term), VotedFor: int(n.VotedFor)}
+	s := &server{node: n}
+	s.startRaft(s, savedState(n))
+	return s
+}
+
+func savedState(n *sim.Node) raft.State {
+	saved := raft.State{Term: int(n.Term), VotedFor: int(n.VotedFor)}
 	for _, entry := range n.Entries {
 		saved.Log = append(saved.Log, raft.Entry{Term: int(entry.Term), Command: entry.Data})
 	}
-	s.startRaft(s, saved)
-	return s
+	return saved
 }
 
 func (s *server) startRaft(host raft.Host, saved raft.State) {

@@ -78,6 +78,9 @@ func (r *Raft) campaign() {
 }
 
 func (r *Raft) others(yield func(id int) bool) {
+	if r.config.Servers == 1 { // the survivor of a larger cluster keeps its ID, such as 3
+		return
+	}
 	for id := 1; id <= r.config.Servers; id++ {
 		if id != r.config.ID && !yield(id) {
 			return

@@ -142,11 +142,12 @@ func (n *Node) Crashed(crash ww.Crash) { n.harness.Crashed(crash) }
 // scenario begin once each of those has said so. Later calls have no effect.
 func (n *Node) Formed() { n.harness.Formed() }
 
-// Leave says that the server has left the cluster, and that its process ends.
+// Leave says that the server has left the cluster, and that its process ends. It also ends a start
+// with ForcesCluster, and then doesn't return.
 func (n *Node) Leave() {
 	n.flushStreams()
 	n.harness.Leave()
-	if n.library.isWhole {
+	if n.library.isWhole || n.ForcesCluster {
 		n.endProcess() // otherwise, the server's os.Exit would count as a Halt
 	}
 }

@@ -43,6 +43,10 @@ type Key struct {
 	Value []byte
 }
 
+// CommittedKey names the Key in which a server may record its commit index, in decimal digits. A
+// forced cluster must keep the survivor's log up to there.
+const CommittedKey = "committed"
+
 // Start holds the settings of a server, and what has survived on its disk.
 type Start struct {
 	ID, Incarnation, Seed uint64
@@ -76,7 +80,10 @@ type Start struct {
 	// MixesVersions says that two versions of the adapter meet in this run. Messages and saves
 	// should then be in the library's own format.
 	MixesVersions bool
-	// ForcesCluster asks this server to become the only voter of a new cluster before it starts.
+	// ForcesCluster asks this server to become the only voter of a new cluster. Change the
+	// disk with the library's own call, and then call Leave; a usual start follows. With HiddenLog,
+	// keep running instead. After a crash, Whitewater asks again. From this start on, Members has
+	// only this server, and newcomers get no Raft.FirstEntry.
 	ForcesCluster bool
 }
 

@@ -13,25 +13,32 @@ import (
 const voteFormat = "term %d vote %d"
 
 func metaLine(term, votedFor int) string {
-	vote := fmt.Sprintf(voteFormat, term, votedFor)
-	return fmt.Sprintf("%s checksum %08x\n", vote, crc32.ChecksumIEEE([]byte(vote)))
+	return withChecksum(fmt.Sprintf(voteFormat, term, votedFor))
+}
+
+func withChecksum(text string) string {
+	return fmt.Sprintf("%s checksum %08x\n", text, crc32.ChecksumIEEE([]byte(text)))
 }
 
 // SaveVote returns once the term and the vote are durable. A crash leaves both old or both new.
 func (s *Store) SaveVote(term, votedFor int) error {
+	return s.replaceFile("meta", metaLine(term, votedFor))
+}
+
+func (s *Store) replaceFile(name, line string) error {
 	s.writing.Lock()
 	defer s.writing.Unlock()
 	if s.refusal != nil {
 		return s.refusal
 	}
-	meta, line := filepath.Join(s.folder, "meta"), metaLine(term, votedFor)
+	path := filepath.Join(s.folder, name)
 	if s.mistake == NoRename {
-		return s.writeFile(meta, line)
+		return s.writeFile(path, line)
 	}
-	if err := s.writeFile(meta+".tmp", line); err != nil {
+	if err := s.writeFile(path+".tmp", line); err != nil {
 		return err
 	}
-	if err := os.Rename(meta+".tmp", meta); err != nil {
+	if err := os.Rename(path+".tmp", path); err != nil {
 		return err
 	}
 	if s.mistake == NoFolderSync {
