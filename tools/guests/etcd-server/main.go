@@ -38,7 +38,7 @@ func main() {
 		Supports: ww.SupportsReads | ww.SupportsFollowerReads | ww.SupportsPreVote |
 			ww.AlwaysCheckQuorum | ww.SupportsSnapshots | ww.SupportsTransfer |
 			ww.SupportsMembership | ww.PlannedChanges | ww.AppliesMembers | supportsLearners |
-			ww.SupportsShutdown,
+			ww.SupportsShutdown | ww.SupportsForcedCluster,
 		Needs:      ww.NeedsNewIDs | ww.NeedsNoDemotion,
 		Obeys:      ww.ObeysKeep,
 		Options:    options,

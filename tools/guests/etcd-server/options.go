@@ -72,6 +72,7 @@ func configure(m *whole.Machine, members []ww.Member) *embed.Config {
 		peers = append(peers, fmt.Sprintf("n%d=%v", member.ID, urlOf(member.ID, peerPort)))
 	}
 	c.InitialCluster = strings.Join(peers, ",")
+	c.ForceNewCluster = m.ForcesCluster
 	c.ZapLoggerBuilder = embed.NewZapLoggerBuilder(newLogger(m))
 	c.EnableGRPCGateway = false
 	// With this check, etcd refuses changes until its members have been connected for 5 seconds.

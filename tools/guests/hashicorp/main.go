@@ -33,7 +33,8 @@ func main() {
 			Supports: ww.SupportsReads | ww.SupportsSnapshots | ww.SupportsTransfer |
 				ww.SupportsMembership | ww.SupportsLearners | ww.PlannedChanges |
 				ww.SupportsLateApplying | ww.AlwaysCheckQuorum | ww.LearnersNeverStand | preVote |
-				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits | ww.RetriesSoon,
+				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits | ww.RetriesSoon |
+				ww.SupportsForcedCluster,
 			Obeys:       ww.ObeysBatch | ww.ObeysKeep,
 			Options:     append(append(options, newerOptions...), storeOption),
 			Operations:  operationNames(),
@@ -90,6 +91,9 @@ func start(n *sim.Node) *server {
 	if n.Options["log-cache"] == "on" {
 		log = must(raft.NewLogCache(512, log))
 	}
+	if n.ForcesCluster {
+		s.forceCluster(config, log, stable, snapshots)
+	}
 	var fsm raft.FSM = s.machine
 	if n.Options["batching-fsm"] == "on" {
 		fsm = batchingMachine{s.machine}
@@ -105,7 +109,8 @@ func start(n *sim.Node) *server {
 	if config.ShutdownOnRemove {
 		s.leaveAfterShutdown()
 	}
-	if n.Options["bootstrap"] == "always" {
+	// A newcomer to a forced cluster has an empty disk, so it would found a cluster of its own.
+	if n.Options["bootstrap"] == "always" && s.stable.term != 0 {
 		go s.bootstrapAgain()
 	}
 	if n.Options["promises"] == "checked" {

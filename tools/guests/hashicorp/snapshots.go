@@ -103,7 +103,9 @@ func (k *snapshot) Close() error {
 		return err
 	}
 	s, save := k.store, ww.Save{KeepsLog: true}
-	if k.Size = int64(len(k.data)); k.Index > s.saved {
+	k.Size = int64(len(k.data))
+	// If the snapshot and the log both end at 9, RecoverCluster saves 9 again, with new members.
+	if k.Index > s.saved || s.node.ForcesCluster {
 		s.saved, save.Snapshot = k.Index, k.describe()
 	}
 	s.node.Save(save)
