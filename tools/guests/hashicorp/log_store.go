@@ -40,7 +40,8 @@ func joinsEmpty(n *sim.Node) bool {
 	isFounder := slices.ContainsFunc(n.Members, func(m ww.Member) bool { return m.ID == n.ID })
 	hasOnlyFirst := n.FirstIndex == 1 && len(n.Entries) == 1
 	mayHaveGotIt := n.Term > 1 && n.Snapshot.Index == 0
-	return n.Options["joiners"] == "empty" && !isFounder && hasOnlyFirst && !mayHaveGotIt
+	isChosen := n.Options["joiners"] == "empty" && !n.HasFiles()
+	return isChosen && !isFounder && hasOnlyFirst && !mayHaveGotIt
 }
 
 func (s *logStore) put(entry raft.Log) {
