@@ -73,6 +73,7 @@ type server struct {
 // start starts etcd, and returns before it is ready, because that takes a quorum. The server serves
 // clients only from then on.
 func start(m *whole.Machine) *server {
+	machineByURL[placeholderURL] = m.Members[0].ID // in a forced cluster, that is the survivor
 	etcd, err := startOrJoin(m)
 	if err != nil {
 		m.Halt(err)
@@ -82,6 +83,9 @@ func start(m *whole.Machine) *server {
 	go func() {
 		<-etcd.Server.ReadyNotify()
 		s.connect()
+		if s.ForcesCluster {
+			s.correctOwnURL()
+		}
 		s.isServing = s.lifetime.Err() == nil
 		s.addFirstLearners()
 	}()
