@@ -122,7 +122,7 @@ endforeach()
 
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
-    library coverage defaults project files sockets store store_mistakes server)
+    library coverage defaults project files sockets store store_mistakes forced server)
   whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
