@@ -109,7 +109,7 @@ func start(n *sim.Node) *server {
 	if config.ShutdownOnRemove {
 		s.leaveAfterShutdown()
 	}
-	// A newcomer to a forced cluster has an empty disk, so it would found a cluster of its own.
+	// A newcomer to a forced cluster has an empty disk, which 1.3.0 would rightly bootstrap.
 	if n.Options["bootstrap"] == "always" && s.stable.term != 0 {
 		go s.bootstrapAgain()
 	}
