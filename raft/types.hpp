@@ -112,6 +112,7 @@ struct Settings {
     bool mixes_versions = false;
     bool forces_cluster = false;
     bool runs_old_version = false;  // only if the run mixes versions
+    bool is_downgraded = false;  // it runs the old version after the new one
 };
 
 }  // namespace whitewater::raft

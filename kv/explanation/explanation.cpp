@@ -17,6 +17,7 @@
 #include "kv/explanation/own_state_story.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
+#include "kv/explanation/files/other_version.hpp"
 
 namespace whitewater::kv {
 
@@ -253,9 +254,12 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
         if (sentence.events.size() > 1 || std::none_of(all.begin(), all.end(), tells_it))
             insert_in_order(sentence, all);
     }
-    if (!explanation.is_decision && !story.losses.empty()) {
-        explanation.cause = story.losses.front().events.front();
-        explanation.gist = first_sentence_of(story.losses.front().text);
+    std::optional<Sentence> lead = start_in_other_version(trace);
+    if (lead) insert_in_order(*lead, all);
+    if (!lead && !story.losses.empty()) lead = story.losses.front();
+    if (!explanation.is_decision && lead) {
+        explanation.cause = lead->events.front();
+        explanation.gist = first_sentence_of(lead->text);
         explanation.check.clear();
     }
     name_differing_part(explanation, trace);

@@ -95,7 +95,8 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     else
         id = id_for(id + ".reported", failure.relation);
     const bool is_beyond_limits = failure.name == "too much" || id == "adapter.unobservable_call";
-    const Verdict verdict = is_beyond_limits ? Verdict::usage : Verdict::safety;
+    Verdict verdict = is_beyond_limits ? Verdict::usage : Verdict::safety;
+    if (failure.name == "downgrade") verdict = Verdict::expectation;
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);

@@ -12,8 +12,11 @@ namespace {
 
 // Changes the settings of a server's next start as the step says.
 void prepare_start(const Administration& request, raft::Settings& next) {
-    if (request.changes_version())
-        next.runs_old_version = request.kind == Administration::Kind::downgrade;
+    const bool wants_old_version = request.kind == Administration::Kind::downgrade;
+    if (request.changes_version() && wants_old_version != next.runs_old_version) {
+        next.runs_old_version = wants_old_version;
+        next.is_downgraded = wants_old_version;
+    }
     Setup setup;
     request.settings.apply_to(setup);
     const raft::Settings given = cluster_settings(setup, next.seed).raft;

@@ -184,6 +184,12 @@ void OwnStore::fail_with(const char* kind, const std::string& error, const std::
 // is correct, so only its process ends, and it stays a member. With a disk that works, the run
 // fails.
 void OwnStore::halt(const std::string& reason) {
+    // etcd 3.6 halts if 3.7 has marked its database. That protects the data, so it is no crash. The
+    // run still fails, because the scenario has asked for a downgrade that doesn't work.
+    const bool may_be_opening = context().hides_log() || !has_recovered_;
+    if (!had_disk_error_ && may_be_opening && context().settings.is_downgraded)
+        return context().fail("downgrade", "refused",
+                              "the old version has refused the new one's disk: " + reason);
     // A guest whose log we can't see is a complete server program. It may halt for any reason, so
     // we don't blame its store.
     if (!had_disk_error_ && context().hides_log())

@@ -21,7 +21,7 @@ struct OwnerRow {
 constexpr auto owner_rows = [] {
     using enum UpgradeVerdict::Owner;
     return std::to_array<OwnerRow>({
-        {undecided, "undecided", "It is too rare to tell whether it needs both versions."},
+        {undecided, "undecided", "Too few runs repeat it to tell whether it needs both versions."},
         {upgrade, "upgrade", "This is a failure of the upgrade: neither version shows it alone."},
         {old_version, "old_version", "It needs no upgrade."},
         {new_version, "new_version", "It needs no upgrade."},

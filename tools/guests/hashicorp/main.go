@@ -68,6 +68,7 @@ type server struct {
 // start builds the stores, the transport, and the state machine that the options choose, and starts
 // the library on them.
 func start(n *sim.Node) *server {
+	mixesVersions = n.MixesVersions
 	faults := &storeErrors{}
 	s := &server{Node: n, traffic: newTraffic()}
 	s.transport = newTransport(s)

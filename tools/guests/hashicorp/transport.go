@@ -27,7 +27,6 @@ type transport struct {
 }
 
 func newTransport(s *server) *transport {
-	mixesVersions = s.MixesVersions
 	t := &transport{
 		node:     s.Node,
 		server:   s,

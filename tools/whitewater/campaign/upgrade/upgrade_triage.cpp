@@ -13,7 +13,7 @@ using scenarios::UpgradeVerdict;
 namespace {
 
 constexpr std::size_t sampled_runs_of_a_kind = 4;
-// Each comparison gets this fraction of the events that `test` has for all those with its base.
+// A brief comparison gets this fraction of the events that `test` has for all those with its base.
 constexpr std::uint64_t comparisons_in_a_budget = 8;
 
 }  // namespace
@@ -36,7 +36,8 @@ std::optional<UpgradeVerdict> UpgradeTriage::verdict_on(const FailedRun& failed)
     Trials mixed = trials_with(Guest::Versions::both);
     Trials only_old = trials_with(Guest::Versions::only_old);
     Trials only_new = trials_with(Guest::Versions::only_new);
-    const std::uint64_t budget = events_to_compare(*options.guest) / comparisons_in_a_budget;
+    std::uint64_t budget = events_to_compare(*options.guest);
+    if (effort_ == Effort::brief) budget /= comparisons_in_a_budget;
     const UpgradeVerdict verdict =
         judge_upgrade(suspect_of(failed), {mixed, only_old, only_new}, budget);
     line_.clear();

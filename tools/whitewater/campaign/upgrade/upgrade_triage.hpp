@@ -15,8 +15,12 @@ namespace whitewater::tools {
 
 class UpgradeTriage {
   public:
-    // Both arguments must outlive this object.
-    UpgradeTriage(const RunSource& source, ProgressLine& line) : source_(source), line_(line) {}
+    // A search has many failures to compare, so it gives each less time than `run` does.
+    enum class Effort : std::uint8_t { brief, thorough };
+
+    // `source` and `line` must outlive this object.
+    UpgradeTriage(const RunSource& source, ProgressLine& line, Effort effort)
+        : source_(source), line_(line), effort_(effort) {}
 
     // Compares the failure with each version alone, unless that was done before. Returns nullopt if
     // its run has only one version, or after Ctrl-C. REQUIRES: the source can repeat its runs.
@@ -32,6 +36,7 @@ class UpgradeTriage {
   private:
     const RunSource& source_;
     ProgressLine& line_;
+    Effort effort_;
     // By the run, and the ID with which the failure began.
     std::map<std::pair<RunId, std::string>, scenarios::UpgradeVerdict> verdicts_;
 };
