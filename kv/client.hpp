@@ -88,6 +88,8 @@ class Client : public sim::Process {
     bool is_idle() const { return queue_.empty(); }
     // Drops the current operation and all queued ones. Their outcome stays unknown.
     void abandon_all();
+    // Ends the current operation as its timeout would. REQUIRES: there is one.
+    void give_up();
 
   private:
     void begin();
@@ -99,7 +101,6 @@ class Client : public sim::Process {
     void handle_refusal(const Reply& reply);
     void handle_session(const Reply& reply);
     void pause();
-    void give_up();
     void finish(const OperationResult& result);
     Key key() const;
 

@@ -14,6 +14,7 @@
 //   persisted    All writes with smaller tokens are durable, too.
 //   overloaded   The leader refused a command, because too many entries are uncommitted.
 //   replaced     The node returns with an empty or older disk.
+//   forced       A new cluster begins, which may use the terms and indexes of the old one again.
 //   invoke       If the operation must use a certain server, that is the peer.
 //   result       With own_state, a write whose outcome is unknown has the result `timeout`. One
 //                that was certainly refused has the text "never happened".
@@ -81,6 +82,7 @@ void add_kinds(std::vector<sim::Schema::KindRow>& kinds) {
     add(requested, "requested", "request");
     add(stalled, "stall", "", "lasting_us");
     add(observed, "observed", "", "position", "data_hash");
+    add(forced, "forced", "", "index", "kept_until");
 }
 
 void add_details(std::vector<sim::Schema::DetailRow>& details) {
@@ -180,7 +182,7 @@ sim::Schema trace_schema() {
           "fault", "request", "operation", "load", "stop_load", "chaos", "repeat"}},
         {"request",
          {"other", "transfer", "add", "add_learner", "promote", "remove", "members", "snapshot",
-          "operation"}},
+          "operation", "force_cluster"}},
         {"outcome",
          {"granted", "refused", "accepted", "rejected", "done", "busy", "opened", "expired",
           "unknown"}},

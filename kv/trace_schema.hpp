@@ -55,6 +55,8 @@ enum class TraceKind : std::uint8_t {
     requested,  // by the administrator: label = RequestKind, details = nodes and lasting_us
     stalled,    // a thread of another Raft: node, a = microseconds, text = its place
     observed,   // a raft::SequenceItem: node, a = position, b = hash, text = sequence, space, shown
+    forced,  // an observation again: node = the survivor, peer = the client that reads its state,
+             //   a = the last index that it must keep, b = the time of the first answer at risk
 };
 
 inline bool has_kind(const sim::Record& event, TraceKind kind) {
@@ -64,12 +66,14 @@ inline bool has_kind(const sim::Record& event, TraceKind kind) {
 // Converts between the kinds of observations and events. observation_kind() returns nullopt if the
 // event doesn't record an observation.
 constexpr TraceKind trace_kind(raft::ObservationKind kind) {
+    if (kind == raft::ObservationKind::forced) return TraceKind::forced;
     const int late = static_cast<int>(kind) - static_cast<int>(raft::ObservationKind::unreported);
     if (late >= 0) return static_cast<TraceKind>(static_cast<int>(TraceKind::unreported) + late);
     return static_cast<TraceKind>(static_cast<int>(TraceKind::recovered) + static_cast<int>(kind));
 }
 constexpr std::optional<raft::ObservationKind> observation_kind(sim::Kind kind) {
     const auto own = static_cast<TraceKind>(kind);
+    if (own == TraceKind::forced) return raft::ObservationKind::forced;
     int number = static_cast<int>(kind) - static_cast<int>(TraceKind::recovered);
     if (own >= TraceKind::unreported && own <= TraceKind::replaced)
         number -= static_cast<int>(TraceKind::unreported) - static_cast<int>(TraceKind::invoke);
@@ -170,7 +174,13 @@ enum class RequestKind : std::uint8_t {
     members,
     snapshot,
     operation,  // that a guest has declared; the text is its step
+    force_cluster,
 };
+
+inline bool is_request_to_force(const sim::Record& event) {
+    return has_kind(event, TraceKind::requested) &&
+           RequestKind{event.label} == RequestKind::force_cluster;
+}
 
 // Returns the label of a `step` event, or nullopt for any other event.
 constexpr std::optional<StepKind> step_kind(const sim::Record& event) {

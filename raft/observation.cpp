@@ -10,8 +10,9 @@ const char* name_of(ObservationKind kind) {
         "appended",   "truncated",    "commit_advanced", "applied",         "match_advanced",
         "persisting", "persisted",    "vote_sent",       "ack_sent",        "read_confirmed",
         "dropped",    "unreported",   "snapshot_taken",  "snapshot_loaded", "restored",
-        "configured", "transferring", "leased",          "overloaded",      "replaced"};
-    return name_in<ObservationKind::replaced>(names, kind);
+        "configured", "transferring", "leased",          "overloaded",      "replaced",
+        "forced"};
+    return name_in<ObservationKind::forced>(names, kind);
 }
 
 }  // namespace whitewater::raft

@@ -45,6 +45,9 @@ enum class ObservationKind : std::uint8_t {
     leased,        // its lease ends at the true time `hash`, in microseconds (0: it has none); term
     overloaded,    // a leader refused a command, because too much is uncommitted; term
     replaced,      // a server with an empty or older disk takes this ID
+    forced,        // a new cluster begins with this server's disk: entry.index = the last that it
+                   //   must keep. For the history: peer = the client that reads the first state,
+                   //   hash = the time in microseconds before which no answer may be lost
 };
 
 // The information about a server that checks need. Our own Raft reports everything. Of other

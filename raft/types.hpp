@@ -111,6 +111,7 @@ struct Settings {
     // Only for other Rafts; see ww_start.
     bool mixes_versions = false;
     bool forces_cluster = false;
+    bool is_in_forced_cluster = false;  // from the forced start on, also for newcomers
 };
 
 }  // namespace whitewater::raft

@@ -122,6 +122,8 @@ struct Host {
     std::uint64_t damage_count = 0;
     std::string damage;  // the latest one that `files` has, in words; empty: none
     std::string damage_in_backup;
+    bool is_retired = false;
+    bool has_stopped_cleanly = false;
 
     // The ordinals of the faults that caused the present state; 0: none.
     std::uint64_t crashed_by = 0;

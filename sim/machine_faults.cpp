@@ -5,6 +5,7 @@
 namespace whitewater::sim {
 
 bool World::State::would_affect(const Host& host, const MachineFault& fault) const {
+    if (host.is_retired) return false;
     if (std::holds_alternative<Restart>(fault)) return !host.is_up;
     if (std::holds_alternative<DiskRestore>(fault)) return host.backed_up.has_value();
     if (lost_disks.wiped.contains(host.machine.id())) return false;

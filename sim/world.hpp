@@ -119,6 +119,14 @@ class World {
     // still arrive. Calls `between` when the old one has stopped.
     void replace_machine(NodeId id, std::span<const Bytes> files,
                          const std::function<void()>& between);
+    // These are the acts of an operator, and no faults. Each does nothing if it has nothing to do.
+    void retire_machine(NodeId id);  // it loses power, and never starts again
+    void kill_process(NodeId id);
+    void start_process(NodeId id);
+    void sync_files(NodeId id);  // all of the program's own files
+    bool is_retired(NodeId id) const;
+    // Returns true if the program's last end was a shutdown that it completed with a working disk.
+    bool has_stopped_cleanly(NodeId id) const;
     bool is_up(NodeId id) const;  // running or paused, not crashed
     bool is_paused(NodeId id) const;
     bool is_shutting_down(NodeId id) const;

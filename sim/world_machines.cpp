@@ -7,6 +7,7 @@
 namespace whitewater::sim {
 
 void World::State::boot(Host& host) {
+    if (host.is_retired) return;
     const NodeId id = host.machine.id();
     end_effect(host.crashed_by, id);
     if (host.restored || lost_disks.wiped.contains(id)) {
@@ -35,6 +36,7 @@ void World::State::crash(Host& host, CrashStyle style, std::uint64_t ordinal) {
     const NodeId id = host.machine.id();
     const auto label = static_cast<std::uint8_t>(style);
     host.has_lost_power = is_power_loss(style);
+    host.has_stopped_cleanly = style == CrashStyle::stopped && host.disk_error == 0;
     if (!host.has_lost_power) send_farewell(host);
     host.farewell.clear();
     const CausedBy crashing(cause, record({.kind = Kind::crash, .label = label, .node = id}));
@@ -63,7 +65,43 @@ void World::State::shut_down(Host& host) {
     if (host.is_paused) resume(host);
     host.stop = cause;
     const InCall call(running, host);
-    if (!host.process->shut_down()) halt(host);
+    if (host.process->shut_down()) return;
+    halt(host);
+    host.has_stopped_cleanly = false;
+}
+
+void World::retire_machine(NodeId id) {
+    Host& host = state_->host(id);
+    host.is_retired = true;
+    if (host.is_up) state_->crash(host, CrashStyle::losing, 0);
+    state_->end_effect(host.crashed_by, id);
+    state_->destroy_crashed();
+    state_->lost_disks.remove(id);
+}
+
+void World::kill_process(NodeId id) {
+    if (is_up(id)) state_->crash(state_->host(id), CrashStyle::killed, 0);
+    state_->destroy_crashed();
+}
+
+void World::start_process(NodeId id) {
+    if (!is_up(id)) state_->boot(state_->host(id));
+    state_->destroy_crashed();
+}
+
+void World::sync_files(NodeId id) {
+    const std::shared_ptr<OwnFiles>& files = state_->host(id).files;
+    if (files) files->record.save_everything(recorder().last() + 1);
+}
+
+bool World::is_retired(NodeId id) const {
+    return state_->machines.contains(id) && state_->host(id).is_retired;
+}
+
+// A backup that was restored since then lacks what the shutdown has written.
+bool World::has_stopped_cleanly(NodeId id) const {
+    const Host& host = state_->host(id);
+    return host.has_stopped_cleanly && !host.restored;
 }
 
 [[gnu::noinline]] void World::State::destroy_crashed_now() {

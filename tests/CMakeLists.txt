@@ -54,7 +54,8 @@ whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${che
 set(check ${tests}/stored/595007a6/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/595007a6 stored TIER ci COMMAND ${check})
 whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
-foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11)
+foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
+                version_12)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
@@ -87,6 +88,8 @@ whitewater_script(guests/real_folders guests
   COMMAND ${tests}/raft/guest/real_folders ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(guests/save_errors guests TIER ci
   COMMAND ${tests}/raft/guest/save_errors/check ${whitewater})
+whitewater_script(guests/forced_cluster guests TIER ci
+  COMMAND ${tests}/raft/guest/forced/check ${whitewater})
 whitewater_script(guests/own_state guests TIER ci
   COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd etcd_server hashicorp hashicorp_files libraft)

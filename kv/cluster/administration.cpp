@@ -25,10 +25,12 @@ bool is_unsafe_to_wipe(const Cluster& cluster, NodeId node, NodeId leader, raft:
 }  // namespace
 
 void Cluster::take_snapshot(NodeId node) {
+    if (is_being_forced()) return;
     world_.call_process(node, [&] { replicas_[node.value]->take_snapshot(); });
 }
 
 void Cluster::ask(NodeId node, const raft::Input& request) {
+    if (is_being_forced()) return;
     world_.call_process(node, [&] { replicas_[node.value]->step(request); });
 }
 

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include "kv/cluster/forced_cluster.hpp"
 #include "kv/connections.hpp"
 #include "raft/audit/audited_server.hpp"
 #include "raft/server.hpp"
@@ -43,6 +44,7 @@ Cluster::Cluster(const ClusterSettings& settings)
       replicas_(max_addresses, nullptr),
       client_of_(max_addresses, nullptr),
       safety_(configuration().voters(), configuration().learners()),
+      ever_wanted_(configuration().members()),
       world_(complete(settings.world, settings.seed)),
       emitter_(world_.timeline()) {
     safety_.findings().ignore(settings.known);
@@ -95,8 +97,9 @@ void Cluster::add_server(NodeId id) {
         raft::Settings settings = raft;
         settings.incarnation = machine.incarnation();
         settings.joins_after = joins_after_[id];
-        auto replica =
-            std::make_unique<Replica>(machine, settings_.consensus(settings), *this, store);
+        auto replica = forced_ ? forced_->make_replica(machine, settings, store)
+                               : std::make_unique<Replica>(machine, settings_.consensus(settings),
+                                                           *this, store);
         replicas_[id.value] = replica.get();
         departed_.erase(id);
         return replica;
@@ -126,9 +129,14 @@ void Cluster::step() {
 
 // -- Reports of servers ---------------------------------------------------------------------------
 
+void Cluster::note_commit(raft::Index index) {
+    if (!leases_.empty()) report_moved_leases();
+    if (connections_ && (commit_times_.empty() || commit_times_.back().first < index))
+        commit_times_.emplace_back(index, world_.now());
+}
+
 void Cluster::on_observation(const raft::Observation& said) {
-    if (!leases_.empty() && said.kind == raft::ObservationKind::commit_advanced)
-        report_moved_leases();
+    if (said.kind == raft::ObservationKind::commit_advanced) note_commit(said.entry.index);
     ++changes_;
     const sim::Seq event = emitter_.emit(said);
     ServerView& view = views_[said.node];

@@ -50,6 +50,8 @@ struct ClusterSettings {
     raft::Traits traits{};
 };
 
+class ForcedCluster;
+
 class Cluster final : public ReplicaListener, public ClientListener {
   public:
     explicit Cluster(const ClusterSettings& settings);
@@ -89,7 +91,18 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void take_snapshot(NodeId node);
     void ask(NodeId node, const raft::Input& request);
     // Tells the checkers what the administrator is about to ask for.
-    void requested(const raft::MemberRequest& request) { safety_.requested(request); }
+    void requested(const raft::MemberRequest& request) {
+        ever_wanted_ = ever_wanted_ | request.voters | request.learners;
+        safety_.requested(request);
+    }
+    // Returns why no new cluster can be forced from this server now, such as "it is no voter", or
+    // null.
+    const char* obstacle_to_force(NodeId survivor) const;
+    // Gives up all other members for good, and begins a new cluster. REQUIRES: there is no
+    // obstacle.
+    void force_from(NodeId survivor);
+    // Returns true until that cluster has shown its state. No client or request reaches it before.
+    bool is_being_forced() const;
     // Starts an empty server with the ID of one that has lost its disk, unless some leader could
     // still count on the old one. Returns false if waiting may not help, which needs a consensus
     // without `can_replace`.
@@ -109,7 +122,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::uint32_t add_probe_client();
 
     // -- Queries of conditions --------------------------------------------------------------------
-    NodeSet servers() const { return servers_; }  // members or not
+    NodeSet servers() const { return servers_; }  // members or not, but no lost ones
     const Membership& membership() const { return membership_; }
     // Returns the latest committed configuration.
     const raft::Configuration& configuration() const {
@@ -192,6 +205,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_result(NodeId client, const Task& task, const OperationResult& result) override;
 
   private:
+    friend class ForcedCluster;
+
     struct Lease {
         LocalTime end;
         Time reported;
@@ -200,6 +215,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void report_lease(NodeId node, Time end);
     void report_moved_leases();
     bool has_settled() const;
+    void note_commit(raft::Index index);
     void members_changed();
     void report_replaced(NodeId node);
     void add_server(NodeId id);
@@ -236,6 +252,10 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::optional<raft::ConsensusFailure> failed_consensus_;
     std::vector<raft::Notice> notices_;
     std::unique_ptr<Connections> connections_;  // only if the servers have their own state
+    NodeSet ever_wanted_;                       // as members, at first or by a request
+    // When some server first reported each commit index; only if they have their own state.
+    std::vector<std::pair<raft::Index, Time>> commit_times_;
+    std::unique_ptr<ForcedCluster> forced_;  // null until a cluster is forced
     std::any run_memo_;
     bool is_ending_ = false;
     // After the members above, which its processes use, so it is destroyed before them.

@@ -80,7 +80,7 @@ class OwnStateStory {
             return Topic::fault;
         if (event.kind == Kind::file_error || step_kind(event) == StepKind::closing)
             return Topic::fault;
-        if (has_kind(event, requested)) return Topic::request;
+        if (of_kind(requested, forced)(event)) return Topic::request;
         if (trace_.is_election(event.seq)) return Topic::election;
         if (has_kind(event, result) && !trace_.request(event.op).starts_with("get "))
             return Topic::write;
@@ -114,6 +114,11 @@ class OwnStateStory {
         if (trace_.is_election(event.seq))
             return node + " became leader" +
                    (event.term == 0 ? "." : fmt::format(" of term {}.", event.term));
+        if (is_request_to_force(event))
+            return fmt::format("An operator gave up all members but {}.",
+                               list_of(trace_.details(event.seq).nodes(sim::DetailKey::nodes)));
+        if (has_kind(event, TraceKind::forced))
+            return fmt::format("A new cluster began with the disk of {}.", node);
         if (event.kind == Kind::boot) return node + " restarted.";
         // For a failed sync, the path is in the text of its cause, the call that began the sync.
         if (event.kind == Kind::file_error)
@@ -219,11 +224,20 @@ Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violat
     return failure;
 }
 
+// The usual story follows terms and entries, but a forced cluster uses those of the old one again.
+bool fails_after_force(const sim::Trace& trace, const DetectedViolations& detected) {
+    const auto force =
+        std::find_if(trace.records.begin(), trace.records.end(), is_request_to_force);
+    if (force == trace.records.end()) return false;
+    const raft::Violation* grave = first_serious_violation(detected.findings);
+    return grave == nullptr || grave->event > force->seq;
+}
+
 }  // namespace
 
 bool needs_own_state_story(const sim::Trace& trace, const DetectedViolations& detected) {
     const raft::Traits traits = traits_in(trace);
-    if (traits.hides_log) return true;
+    if (traits.hides_log || fails_after_force(trace, detected)) return true;
     if (const raft::Violation* grave = first_serious_violation(detected.findings))
         return raft::check_named(grave->property) == raft::Check::agreed_observations;
     return traits.has_own_state &&

@@ -17,6 +17,7 @@ namespace {
 Configuration first_configuration(const sim::Trace& trace) {
     NodeSet servers;
     for (const sim::Record& event : trace.records) {
+        if (has_kind(event, TraceKind::forced)) break;
         if (has_kind(event, TraceKind::members) && event.a == 0)
             return configuration_of(trace, event.seq);
         if (has_kind(event, TraceKind::recovered) && is_node(event.node))
@@ -33,6 +34,13 @@ Configuration first_configuration(const sim::Trace& trace) {
 // Once an entry is committed, each configuration with a smaller ID is either committed, too, or can
 // never be. So it is no longer pending.
 bool Membership::follow(const raft::Observation& observation, const ServerView& view) {
+    if (observation.kind == ObservationKind::forced) {
+        Membership fresh(Configuration(NodeSet::of(observation.node)));
+        fresh.sizes_ = std::move(sizes_);
+        fresh.is_log_hidden_ = is_log_hidden_;
+        *this = std::move(fresh);
+        return true;
+    }
     if (is_log_hidden_) return follow_hidden(observation);
     // After a restart, used_by() returns the first configuration until the server reports another.
     if (observation.kind == ObservationKind::recovered) used_.erase(observation.node);
@@ -189,6 +197,9 @@ Configuration configuration_at(const sim::Trace& trace, sim::Seq seq) {
             return configuration_of(trace, seq);
         if (is_node(server) && has_kind(event, TraceKind::recovered)) break;
     }
+    for (; seq > 0; --seq)
+        if (const sim::Record& event = trace.records[seq - 1]; has_kind(event, TraceKind::forced))
+            return Configuration(NodeSet::of(event.node));
     return first_configuration(trace);
 }
 

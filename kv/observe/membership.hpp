@@ -25,7 +25,7 @@ class Membership {
     static bool cares_about(raft::ObservationKind kind) {
         using enum raft::ObservationKind;
         return kind == commit_advanced || kind == configured || kind == recovered ||
-               kind == role_changed;
+               kind == role_changed || kind == forced;
     }
     // Returns true if another configuration is committed now. `view` has followed it already.
     bool follow(const raft::Observation& said, const ServerView& view);

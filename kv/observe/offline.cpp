@@ -93,6 +93,7 @@ class OfflineJudge {
     void add(const sim::Record& event) {
         if (const auto said = decoder_.observation(event)) {
             ++judgement_.observations;
+            if (said->kind == ObservationKind::forced) return begin_again(*said, event);
             // The entries of a hidden log have no events, and the checkers don't read its indexes.
             if (traits_.hides_log && said->entry.index != raft::Index{}) return;
             check_index(event);
@@ -127,6 +128,14 @@ class OfflineJudge {
         if (has_kind(event, TraceKind::converged))
             safety_.converged(up_ & configuration_at(trace_, event.seq).members(), event.time,
                               event.seq);
+    }
+
+    void begin_again(const Observation& forced, const sim::Record& event) {
+        safety_.observe(forced, event.time, event.seq);
+        const Time kept_until{static_cast<std::int64_t>(forced.hash)};
+        judgement_.beginnings.push_back({judgement_.history.size(), forced.peer, kept_until});
+        executed_.clear();
+        frontier_ = 0;
     }
 
     // The checkers' tables grow up to the highest index. An index can't exceed the number of

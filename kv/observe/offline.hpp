@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "kv/linearizability/history.hpp"
+#include "kv/observe/operation_tracker.hpp"
 #include "raft/safety/safety.hpp"
 #include "sim/trace.hpp"
 
@@ -31,7 +32,8 @@ struct OfflineJudgement {
     raft::Findings findings;
     linearizability::History history;
     std::uint64_t observations = 0;
-    raft::CheckSet checked{};  // those that compared something
+    raft::CheckSet checked{};                // those that compared something
+    std::vector<NewBeginning> beginnings{};  // of forced clusters in `history`
 };
 
 // Runs the safety checkers over the whole trace, and extracts the history for the linearizability

@@ -132,6 +132,15 @@ std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, cons
     return command.sequence;
 }
 
+void OperationTracker::begin_again(NodeId reader, Time kept_until) {
+    beginnings_.push_back({history_.size(), reader, kept_until});
+    real_time_order_.begin_again();
+    executed_ = {};
+    reads_.clear();
+    sequences_.clear();
+    frontier_ = {};
+}
+
 std::vector<OperationId> OperationTracker::commit_order() const {
     std::vector<Effect> reads = reads_;
     std::stable_sort(reads.begin(), reads.end(),

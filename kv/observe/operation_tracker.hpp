@@ -23,6 +23,13 @@ namespace whitewater::kv {
 // `event` applies the entry that repeated it.
 raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event);
 
+// The place in a history at which a forced cluster begins.
+struct NewBeginning {
+    std::size_t first_operation = 0;  // its index; no earlier one gets an answer any more
+    NodeId reader;                    // the client whose reads show the first state
+    Time kept_until;                  // that state must cover all that was answered before this
+};
+
 // Keeps the history for the linearizability checker. Also knows what only a simulator can: which
 // log entries held an operation, and which of them took effect.
 class OperationTracker {
@@ -33,6 +40,8 @@ class OperationTracker {
 
     // The servers have their own state machines, so only their answers tell what took effect.
     void know_only_answers() { knows_effects_ = false; }
+
+    bool knows_effects() const { return knows_effects_; }
 
     // Prefetches the memory that invoked() needs. Call it some time before.
     void prefetch(OperationId op) const { history_.prefetch(op); }
@@ -49,6 +58,10 @@ class OperationTracker {
     // among the client's operations.
     std::optional<std::uint64_t> applied(raft::EntryId entry, const Command& command,
                                          Store::Taken taken, Time now);
+
+    // Forgets what took effect, because a forced cluster applies its log from the beginning.
+    void begin_again(NodeId reader, Time kept_until);
+    const std::vector<NewBeginning>& beginnings() const { return beginnings_; }
 
     const linearizability::History& history() const { return history_; }
 
@@ -112,6 +125,7 @@ class OperationTracker {
     std::vector<std::uint64_t> sequences_;  // by client: the last one executed
     std::uint64_t answered_ = 0;
     bool knows_effects_ = true;
+    std::vector<NewBeginning> beginnings_;
 };
 
 }  // namespace whitewater::kv

@@ -41,6 +41,9 @@ class RealTimeOrderChecker {
     void answered_from_log(std::size_t operation, std::uint64_t index, Time now);
     void answered_without_log_entry(std::size_t operation, std::uint64_t index, Time now);
 
+    // A forced cluster begins, and with it the indexes.
+    void begin_again() { changes_.clear(); }
+
     // Returns the first few violations. count() includes the others.
     const std::vector<UnobservedViolation>& unobserved_violations() const {
         return unobserved_violations_;

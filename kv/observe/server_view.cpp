@@ -47,9 +47,21 @@ void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& ap
     last = committed = end;
 }
 
+// A forced cluster has applied nothing, apart from the snapshot with which its survivor starts.
+[[gnu::noinline]] void ServerViews::follow_survivor(const Observation& said) {
+    if (said.kind == ObservationKind::forced) {
+        survivors_log_ = views_[said.node.value].log();
+        applied_ = {};
+    } else if (said.entry.index > applied_.last().index && survivors_log_.holds(said.entry)) {
+        applied_.extend_from(survivors_log_, said.entry.index);
+    }
+}
+
 [[gnu::flatten]] void ServerViews::follow(const Observation& said) {
     if (said.kind == ObservationKind::applied && said.entry.index > applied_.last().index)
         applied_.extend(said.entry.term, said.entry.index);
+    if (said.kind == ObservationKind::forced || said.kind == ObservationKind::snapshot_loaded)
+        follow_survivor(said);
     views_[said.node.value].follow(said, applied_);
 }
 
@@ -116,6 +128,7 @@ void ServerView::follow(const Observation& said, const raft::TermRuns& applied_l
         case ObservationKind::leased:
         case ObservationKind::overloaded:
         case ObservationKind::replaced:
+        case ObservationKind::forced:
         case ObservationKind::dropped:
         case ObservationKind::unreported:
             break;

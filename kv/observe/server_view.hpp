@@ -37,6 +37,7 @@ class ServerView : public ServerState {
     // Returns the term of the log entry at `index`, even if a snapshot has replaced it; 0 if there
     // is none.
     raft::Term term_at(raft::Index index) const { return log_.term_at(index); }
+    const raft::TermRuns& log() const { return log_; }
     // Returns the index at which its log ended when it became leader.
     raft::Index inherited() const { return inherited_; }
 
@@ -62,8 +63,11 @@ class ServerViews {
     void follow(const raft::Observation& said);
 
   private:
+    void follow_survivor(const raft::Observation& said);
+
     std::vector<ServerView> views_{max_addresses};
-    raft::TermRuns applied_;  // for each index, the first entry that any server applied
+    raft::TermRuns applied_;        // for each index, the first entry that any server applied
+    raft::TermRuns survivors_log_;  // before the latest forced cluster
 };
 
 }  // namespace whitewater::kv

@@ -190,7 +190,7 @@ void ActionRecorder::report(When when) {
 void ActionRecorder::report_status(const ww_status& status, When when) {
     RecordedCall& call = context_.call;
     call.report(status, context_.first_members.size());
-    if (store_.is_recovering()) return;
+    if (store_.is_recovering() || context_.is_forcing_tool()) return;
     const bool is_waiting = when == When::within_call || call.leaves || store_.is_writing();
     filter_.filter(call.statuses[call.status_count - 1],
                    {context_.clock.now_us, context_.disk.hard_state(),

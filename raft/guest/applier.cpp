@@ -161,9 +161,11 @@ ByteView Applier::state_at(Index index) {
     }
     const StateMachine::State state = context_.machine->state_after(restore, entries);
     offered_snapshot_ = std::max(offered_snapshot_, index);
+    // The first members of a forced cluster come from no entry.
+    const EntryId configured =
+        context_.is_forcing_tool() ? EntryId{} : configurations_.at(index).id;
     // The result is only a view, so a member keeps the bytes alive until the next call.
-    last_state_copy_ =
-        SealedState::seal({index, state.bytes, state.hash}, log, configurations_.at(index).id);
+    last_state_copy_ = SealedState::seal({index, state.bytes, state.hash}, log, configured);
     return last_state_copy_.bytes();
 }
 
@@ -175,7 +177,8 @@ bool Applier::wants_snapshot() const {
     const std::uint64_t every = context_.settings.snapshot_every;
     const bool is_due = (every > 0 && applied_.value - offered_snapshot_.value >= every) ||
                         (offered_snapshot_ < wanted_snapshot_ && wanted_snapshot_ <= applied_);
-    return is_due && context_.adapter.supports(WW_SUPPORTS_SNAPSHOTS);
+    return is_due && context_.adapter.supports(WW_SUPPORTS_SNAPSHOTS) &&
+           !context_.is_forcing_tool();
 }
 
 std::optional<Snapshot> Applier::offer(const Compact& state) {

@@ -3,16 +3,56 @@
 
 #include <fmt/format.h>
 
+#include <charconv>
 #include <span>
 #include <utility>
 
 namespace whitewater::raft::guest {
+
+namespace {
+
+// Returns the index that WW_COMMITTED_KEY holds; 0 without that key, and nullopt if it is no
+// number.
+std::optional<Index> saved_commit_index(const DiskContents& contents) {
+    const ListedSave saved = contents.as_one_save();
+    Index index;
+    for (const ww_key& pair : saved.keys) {
+        if (as_text(view_of(pair.key)) != WW_COMMITTED_KEY) continue;
+        const std::string_view digits = as_text(view_of(pair.value));
+        const char* end = digits.data() + digits.size();
+        const auto parsed = std::from_chars(digits.data(), end, index.value);
+        if (parsed.ec != std::errc() || parsed.ptr != end) return std::nullopt;
+    }
+    return index;
+}
+
+}  // namespace
 
 Context::Context(Adapter& guest_adapter, const Settings& given)
     : adapter(guest_adapter),
       settings(given),
       first_members(members_of(Configuration(given.voters, given.learners))),
       observer(given.self, configuration_of(first_members)) {}
+
+// A newcomer to a forced cluster gets none, because the survivor's entry 1 names the old members.
+std::optional<ww_entry> Context::first_entry() {
+    if (settings.is_in_forced_cluster) return std::nullopt;
+    return adapter.first_entry(first_members);
+}
+
+// The tool that forces a cluster ends this report with what its disk records as committed.
+void Context::report_recovery() {
+    const Log& log = disk.log();
+    observer.recovered(disk.hard_state(), log);
+    if (!is_forcing_tool()) return;
+    const std::optional<Index> saved = saved_commit_index(disk.contents());
+    if (!saved)
+        fail("adapter", "bad_argument", "WW_COMMITTED_KEY must hold an index in decimal digits");
+    Observation commit;
+    commit.kind = ObservationKind::commit_advanced;
+    commit.entry.index = std::clamp(saved.value_or(Index{}), log.base().index, log.last().index);
+    observer.wrote(commit);
+}
 
 void Context::note(std::string_view line) const {
     if (settings.is_recorded) effects->notes.push_back(append(as_bytes(line), effects->bytes));

@@ -37,6 +37,12 @@ struct Context {
 
     bool has_own_state() const { return adapter.supports(WW_OWN_STATE); }
     bool hides_log() const { return adapter.supports(WW_HIDDEN_LOG); }
+    // Returns true if this start only rewrites the disk; see ww_start.forces_cluster.
+    bool is_forcing_tool() const { return settings.forces_cluster && !hides_log(); }
+    // Returns the entry that a blank disk gets, if any.
+    std::optional<ww_entry> first_entry();
+    // Tells the checkers what `disk` holds at this start.
+    void report_recovery();
     // Returns the status at the end of the latest call.
     const ww_status& latest_status() const { return call.statuses[call.status_count - 1].fields; }
 

@@ -53,11 +53,11 @@ void SaveStore::halt(const std::string& /*reason*/) {
 
 std::optional<Corruption> SimulatedStore::recover(const DiskImage& image) {
     if (auto corruption = context().disk.recover(image, *context().effects)) return corruption;
-    if (const auto first = context().adapter.first_entry(context().first_members)) {
+    if (const auto first = context().first_entry()) {
         context().reporter.set_bootstrapped({1});
         context().disk.write_first_entry(*first, *context().effects);
     }
-    context().observer.recovered(context().disk.hard_state(), context().disk.log());
+    context().report_recovery();
     context().observer.missing(Evidence::recovery);
     return std::nullopt;
 }

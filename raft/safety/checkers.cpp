@@ -25,6 +25,8 @@ void take_back(ObservedServer& s, Index from) {
 }  // namespace
 
 void Checkers::observe(const Observation& o) {
+    if (is_forced_) [[unlikely]]
+        observe_in_forced_cluster(o);
     ObservedServer& s = server(o.node);
     switch (o.kind) {
         case ObservationKind::recovered:
@@ -69,6 +71,8 @@ void Checkers::observe(const Observation& o) {
             return;
         case ObservationKind::replaced:
             return replaced(s);
+        case ObservationKind::forced:
+            return forced(o);
         case ObservationKind::leased:
             return leased(s, Time{static_cast<std::int64_t>(o.hash)});
         case ObservationKind::unreported:

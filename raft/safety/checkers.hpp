@@ -143,6 +143,24 @@ class Checkers {
         NodeId first_server;
     };
 
+    // The part of the old cluster that the first start of a forced one is compared with.
+    struct OldCluster {
+        NodeId survivor;
+        TermRuns log;  // on the survivor's disk
+        EntryTable entries;
+        Index recorded;  // that disk recorded the log as committed up to here
+        Index kept{};    // the new log has been seen to equal `log` up to here
+    };
+
+    // -- quorums/forced_cluster.cpp
+    void forced(const Observation& o);
+    void observe_in_forced_cluster(const Observation& o);
+    void inherit(const Observation& o);
+    void inherit_committed(Index last);
+    void log_matching_of_survivor(const Observation& o);
+    void durability_of_survivor();
+    bool members_as_requested_since_force(NodeId by, const Configuration& used);
+
     // -- elections.cpp: terms, votes, leaders
     void term_changed(ObservedServer& s, Term term);
     void role_changed(ObservedServer& s, const Observation& o);
@@ -333,6 +351,8 @@ class Checkers {
     std::array<std::uint64_t, check_count> comparisons_{};
     Time now_;
     std::uint64_t event_ = 0;
+    bool is_forced_ = false;
+    std::optional<OldCluster> old_cluster_;  // until the survivor has shown its log
 };
 
 // Deliberately doesn't ask Configuration::is_met_by(), so that a mistake there can't hide itself.

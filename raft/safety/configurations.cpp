@@ -225,6 +225,7 @@ void Checkers::requested(const MemberRequest& request) {
 // Without any request, as in a journal, there is nothing to compare. Cost: O(1).
 void Checkers::members_as_requested(const ConfigurationEntry& committed) {
     if (!requested_) return;
+    if (is_forced_ && !members_as_requested_since_force(nobody, committed.configuration)) return;
     count_comparison(Check::members_as_requested);
     const auto forbid = [&](NodeSet servers, const char* variant, const char* standing) {
         if (servers.is_empty()) return;

@@ -160,14 +160,15 @@ std::string command_words(const ww_bytes& command) {
 }
 
 std::string start_words(const ww_start& from) {
+    const std::string opening = from.forces_cluster == 0 ? "starts with members" : "forces a cluster with members";
     if (from.folder != nullptr && *from.folder != '\0') {
-        std::string text = "starts with members" + member_words({from.members, from.member_count});
+        std::string text = opening + member_words({from.members, from.member_count});
         for (const ww_file& file : std::span(from.files, from.file_count))
             text += fmt::format(", {} as file {}", file.path, file.number);
         return text;
     }
     return fmt::format(
-        "starts with members{}; on disk: {}{}, {}", member_words({from.members, from.member_count}),
+        "{}{}; on disk: {}{}, {}", opening, member_words({from.members, from.member_count}),
         term_and_vote(from.term, from.voted_for),
         snapshot_and_keys(from.snapshot, {from.keys, from.key_count}),
         from.entry_count == 0 ? "no entries"

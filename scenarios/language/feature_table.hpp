@@ -47,6 +47,7 @@ enum class Feature {
     rot,          // the harness keeps its log, or its store detects a flipped bit
     cold_start,   // the steps begin before the servers have heard of each other
     file_faults,  // its adapter can let the calls of some files fail
+    forced_cluster,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -105,6 +106,8 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::cold_start, "cold-start", "this Raft forms its cluster before the first step"},
     {Feature::file_faults, "file-faults",
      "this Raft doesn't declare that it can fail the calls of single files"},
+    {Feature::forced_cluster, "forced-cluster",
+     "this Raft doesn't declare that it can force a new cluster"},
 };
 // clang-format on
 

@@ -78,14 +78,15 @@ struct Watch {
 // A request to the cluster, which is repeated until it takes effect.
 struct Administration {
     enum class Kind {
-        transfer,     // "transfer leadership to A"
-        add,          // "add A"
-        add_learner,  // "add A as learner"
-        promote,      // "promote A"
-        remove,       // "remove A"
-        members,      // "members A": changes the voters to exactly A by joint consensus
-        snapshot,     // "snapshot A", which takes effect at once
-        operation,    // "do compact on A [seed 7]", likewise
+        transfer,       // "transfer leadership to A"
+        add,            // "add A"
+        add_learner,    // "add A as learner"
+        promote,        // "promote A"
+        remove,         // "remove A"
+        members,        // "members A": changes the voters to exactly A by joint consensus
+        snapshot,       // "snapshot A", which takes effect at once
+        operation,      // "do compact on A [seed 7]", likewise
+        force_cluster,  // "force cluster from A", which waits until that cluster answers
     };
     Kind kind{};
     Selector who;

@@ -42,8 +42,9 @@ struct RowFinder {
 
     void operator()(const Administration& request) {
         // In the order of Administration::Kind.
-        constexpr std::string_view names[] = {"transfer", "add",     "add as learner", "promote",
-                                              "remove",   "members", "snapshot",       "do"};
+        constexpr std::string_view names[] = {"transfer", "add",    "add as learner",
+                                              "promote",  "remove", "members",
+                                              "snapshot", "do",     "force cluster"};
         add(names[static_cast<int>(request.kind)]);
         if (request.learners) add("members with learners");
     }
@@ -132,6 +133,7 @@ class MemberFollower {
                 wiped_.push_back(on->who);
         // Go on only for a change of members. `snapshot` and the kinds after it change none.
         const auto* request = std::get_if<Administration>(&step.action);
+        if (request != nullptr && request->kind == Kind::force_cluster) is_certain_ = false;
         if (request == nullptr || request->kind == Kind::transfer ||
             request->kind >= Kind::snapshot)
             return;

@@ -78,6 +78,7 @@ inline constexpr auto step_rows = [] {
         {"members", joint_consensus, "write an 'add' or a 'remove' for each server"},
         {"members with learners", learners, "leave out the learners"},
         {"members by one", membership, "write 'crash 1 nodes' instead"},
+        {"force cluster", forced_cluster, "keep a majority, and 'remove' the other servers"},
 
         // The results of several changes of members
         {"demotion", demotion, "write 'remove A' instead"},

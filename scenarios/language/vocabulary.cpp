@@ -123,12 +123,12 @@ constexpr auto reserved_setup_words = std::to_array<std::string_view>(
      "clock", "closing", "mutation", "must", "log"});
 
 constexpr auto step_statements = std::to_array<std::string_view>(
-    {"wait",      "at",        "await",   "let",      "expect", "always",   "never",
-     "partition", "isolate",   "bridge",  "cut",      "slow",   "heal",     "drop",
-     "delay",     "duplicate", "hold",    "release",  "crash",  "restart",  "pause",
-     "resume",    "wipe",      "disk",    "clock",    "chaos",  "transfer", "add",
-     "promote",   "remove",    "members", "snapshot", "load",   "stop",     "elect",
-     "repeat",    "damage",    "backup",  "restore",  "apply",  "kill",     "do"});
+    {"wait",    "at",      "await",    "let",     "expect",  "always", "never",   "partition",
+     "isolate", "bridge",  "cut",      "slow",    "heal",    "drop",   "delay",   "duplicate",
+     "hold",    "release", "crash",    "restart", "pause",   "resume", "wipe",    "disk",
+     "clock",   "chaos",   "transfer", "add",     "promote", "remove", "members", "snapshot",
+     "load",    "stop",    "elect",    "repeat",  "damage",  "backup", "restore", "apply",
+     "kill",    "do",      "force"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -162,8 +162,8 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words = std::to_array<std::string_view>(
     {"elect", "repeat", "damage", "backup", "restore", "garbling", "read_index", "read_index_reply",
-     "apply", "kill", "rename", "read", "do", "answer", "pre_vote", "pre_vote_reply", "other",
-     "voter", "loses"});
+     "apply", "kill",   "rename", "read",   "do",      "answer",   "pre_vote",   "pre_vote_reply",
+     "other", "voter",  "loses",  "force"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -145,6 +145,7 @@ void StepRunner::execute(const Administration& request, const Step& step) {
     const auto chosen = selection_.choose(selectors, key_of(step));
     if (const auto* unmatched = std::get_if<Unmatched>(&chosen)) return fail(step, *unmatched);
     const NodeSet who = std::get<0>(chosen).front();
+    if (request.kind == Administration::Kind::force_cluster) return force_cluster(who, step);
     const std::string now = to_text(cluster_.world().now());
     if (request.kind == Administration::Kind::transfer && who.size() > 1)
         return fail(step,

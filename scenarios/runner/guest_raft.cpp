@@ -56,6 +56,7 @@ constexpr Declaration declarations[] = {
     {Feature::sessions, &ww_raft::supports, 0, WW_OWN_STATE},
     {Feature::visible_log, &ww_raft::supports, 0, WW_HIDDEN_LOG},
     {Feature::file_faults, &ww_raft::supports, WW_SUPPORTS_FILE_FAULTS},
+    {Feature::forced_cluster, &ww_raft::supports, WW_SUPPORTS_FORCED_CLUSTER},
     {Feature::cold_start, &ww_raft::supports, 0, WW_FORMS_CLUSTER},
 };
 

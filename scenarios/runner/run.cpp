@@ -416,6 +416,7 @@ class Run {
             add_of_step(*step, raft::FindingFact::lenient);
         fitted_.exempt(steps_.administrator(), list);
         exempt_void(cluster_, list);
+        exempt_lost_writes(cluster_.operations(), list);
         result_.void_reason = void_reason(cluster_);
         result_.skipped = cluster_.safety().skipped();
         exempt_skipped(result_.skipped, list);

@@ -142,6 +142,7 @@ bool StepRunner::can_continue() {
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) return is_met(*awaiting);
     if (const auto* electing = std::get_if<Electing>(&cursor_)) return is_elected(*electing);
     if (const auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
+    if (const auto* forcing = std::get_if<Forcing>(&cursor_)) return is_forced(*forcing);
     return is_answered(std::get<Answer>(cursor_));
 }
 
@@ -244,6 +245,7 @@ Time StepRunner::wakes_at() const {
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) next = awaiting->deadline;
     if (const auto* answer = std::get_if<Answer>(&cursor_)) next = answer->deadline;
     if (const auto* stopping = std::get_if<Stopping>(&cursor_)) next = stopping->deadline;
+    if (const auto* forcing = std::get_if<Forcing>(&cursor_)) next = forcing->deadline;
     if (const auto* electing = std::get_if<Electing>(&cursor_))
         next = electing->campaign->wakes_at();
     return next;
@@ -329,7 +331,7 @@ std::string StepRunner::what_is_running() const {
         what = fmt::format("{} still waits because {}", step,
                            what_it_saw(conditions(), awaiting->await->condition, awaiting->key));
     if (std::holds_alternative<Answer>(cursor_) || std::holds_alternative<Electing>(cursor_) ||
-        std::holds_alternative<Stopping>(cursor_))
+        std::holds_alternative<Stopping>(cursor_) || std::holds_alternative<Forcing>(cursor_))
         what = step + " is not over";
     return what + active_faults_.clause();
 }

@@ -31,9 +31,9 @@ class RecoveryClients;
 // Executes the steps and reports a step that fails. Other checks, such as safety, are not its job.
 // Call advance() before every event until is_over() returns true or failure() has a value.
 //
-// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, an operation
-// with `->`, and `always|never ... for`. Conditions are checked after every event. Once one holds,
-// the next steps run before any other event, even one at the same time.
+// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, `force`, an
+// operation with `->`, and `always|never ... for`. Conditions are checked after every event. Once
+// one holds, the next steps run before any other event, even one at the same time.
 class StepRunner {
   public:
     // `scenario` and `cluster` must outlive this object.
@@ -111,7 +111,11 @@ class StepRunner {
         const Step* step = nullptr;
         Time deadline;
     };
-    using Cursor = std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping>;
+    struct Forcing {
+        const Step* step = nullptr;
+        Time deadline;
+    };
+    using Cursor = std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping, Forcing>;
 
     // Where a load comes from, and its outcome.
     struct LoadRecord {
@@ -144,6 +148,9 @@ class StepRunner {
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     bool has_stopped(const Stopping& stopping);
+    // These two are in faults/force_step.cpp.
+    void force_cluster(NodeSet who, const Step& step);
+    bool is_forced(const Forcing& forcing);
     void check_watches();
     // Returns false if the watch is violated now, and that ends the steps.
     bool check_watch(ActiveWatch& active);

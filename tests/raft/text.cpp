@@ -157,6 +157,7 @@ std::string to_text(const Observation& o) {
         case ObservationKind::configured:
         case ObservationKind::transferring:
         case ObservationKind::leased:
+        case ObservationKind::forced:
         case ObservationKind::overloaded:
         case ObservationKind::replaced:
         case ObservationKind::applied:

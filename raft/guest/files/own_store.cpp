@@ -45,7 +45,7 @@ void OwnStore::describe(ww_start& start) {
     const std::span<const ww_file_fault> faults = file_faults();
     start.file_faults = faults.data();
     start.file_fault_count = faults.size();
-    const std::optional<ww_entry> first = context().adapter.first_entry(context().first_members);
+    const std::optional<ww_entry> first = context().first_entry();
     if (!first) return;
     context().reporter.set_bootstrapped({1});
     if (!memory_.promises.is_new()) return;
@@ -156,7 +156,7 @@ void OwnStore::recovered(const ww_save& found) {
         if (!std::string_view(broken->variant).starts_with("lost")) return;
     }
     context().disk.recover(found);
-    context().observer.recovered(context().disk.hard_state(), context().disk.log());
+    context().report_recovery();
     has_recovered_ = true;
     defer(SavingStage::other, {},
           [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });

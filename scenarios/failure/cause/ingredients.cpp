@@ -40,6 +40,7 @@ constexpr auto ingredient_rows = [] {
         {"follower_reads", feature, "reads at followers"},
         {"expiry", feature, "expiring sessions"},
         {"lost_disk", feature, "a lost disk"},
+        {"forced_cluster", feature, "a forced cluster"},
         {"rotten_file", feature, "a rotten file"},
         {"damaged_message", feature, "a damaged message"},
         {"crash_after_answer", circumstance, "a crash right after an answer"},

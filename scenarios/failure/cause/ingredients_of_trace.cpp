@@ -108,6 +108,7 @@ class IngredientReader {
         const std::string_view step = trace_.text_of(request.seq);  // "do compact on n1"
         if (kind == kv::RequestKind::operation && !step.empty())
             note(step.substr(0, step.rfind(" on ")));
+        if (kind == kv::RequestKind::force_cluster) note("forced_cluster");
         if (kind == kv::RequestKind::transfer)
             note("transfer");
         else if (kind < kv::RequestKind::snapshot)

@@ -80,6 +80,7 @@ constexpr std::array phrases = {
     EventPhrase{"stall", Importance::standard, "{node} stalls a thread for {a}us"},
     EventPhrase{"observed", Importance::standard, "{node} observes {observation}"},
     EventPhrase{"replaced", Importance::milestone, "{node} returns with another disk"},
+    EventPhrase{"forced", Importance::milestone, "a new cluster begins with the disk of {node}"},
     EventPhrase{"match", Importance::minor, "{node} knows that {peer} matches up to {a}",
                 "{node} learns that {peer}'s log matches up to entry {a}"},
     EventPhrase{"persisting", Importance::minor,

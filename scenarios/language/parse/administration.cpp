@@ -51,6 +51,11 @@ std::string parse_operation_name(Cursor& line) {
 // `transfer leadership to n2`. `statement` is the step's first word, which has already been read.
 Administration parse_administration(Cursor& line, std::string_view statement) {
     if (statement == "do") return parse_operation(line);
+    if (statement == "force") {
+        line.expect("cluster", "force cluster from n1");
+        line.expect("from", "force cluster from n1");
+        return {Administration::Kind::force_cluster, parse_selector(line, Naming::nodes, {})};
+    }
     if (statement == "transfer") {
         line.expect("leadership", "transfer leadership to n2");
         line.expect("to", "transfer leadership to n2");

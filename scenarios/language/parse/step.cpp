@@ -133,7 +133,7 @@ Action parse_statement(Cursor& line, const std::string& statement) {
         return StopLoad{};
     }
     if (is_one_of(statement,
-                  {"transfer", "add", "promote", "remove", "members", "snapshot", "do"})) {
+                  {"transfer", "add", "promote", "remove", "members", "snapshot", "do", "force"})) {
         return parse_administration(line, statement);
     }
     return parse_fault(line, statement);

@@ -60,6 +60,7 @@ Phrase phrase_of(const FaultStep& step) {
 
 std::string print_request(Administration::Kind kind, const std::string& who,
                           std::optional<Duration> lasting) {
+    if (kind == Administration::Kind::force_cluster) return "force cluster from " + who;
     constexpr const char* forms[] = {"transfer leadership to {}",
                                      "add {}",
                                      "add {} as learner",

@@ -304,7 +304,9 @@ std::optional<NodeId> Conditions::leader_found(const HasLeader& test, Key key) c
 // It adds the members unless all servers are voters.
 std::string describe(const kv::Cluster& cluster) {
     std::string text;
-    for (const NodeId id : cluster.servers()) {
+    // The list begins with n1, even if a forced cluster has lost that server.
+    for (const NodeId id :
+         cluster.servers() | (cluster.world().machines() & NodeSet::first(max_nodes))) {
         const kv::ServerView& view = cluster.view(id);
         if (!text.empty()) text += "; ";
         if (view.is_up)

@@ -252,6 +252,9 @@ std::string Administrator::obstacle(const Request& request) const {
     const auto about = [](NodeSet nodes, const char* what) {
         return name_of(nodes.lowest()) + what;
     };
+    if (const NodeSet gone = (request.who | request.learners) - cluster_.servers();
+        !gone.is_empty())
+        return about(gone, " was lost when the cluster was forced; add a spare");
     if (request.kind == Kind::transfer && !(request.who - possible_successors(cluster_)).is_empty())
         return about(request.who, " was not a voter");
     if (request.kind == Kind::promote && !(request.who - current.members()).is_empty())

@@ -61,6 +61,8 @@ class Administrator : public sim::Actor {
     std::size_t open_requests() const { return jobs_.size(); }
     NodeSet newcomers() const;  // that open requests need
     void give_up();
+    // Drops the open requests. They aren't vacuous, because a scenario may mean to interrupt them.
+    void give_up_for_new_cluster() { jobs_.clear(); }
     // Returns the steps whose requests were needless or impossible, or are still open.
     std::vector<EmptyStep> empty_steps() const;
 

@@ -21,6 +21,8 @@ const char* objection(const FaultStep& step, const sim::World& world, NodeId id)
     const auto& [who, fault] = std::get<OnMachines>(step.fault);
     const bool is_deliberate =
         !step.is_precaution && std::all_of(who.items.begin(), who.items.end(), is_named);
+    if (std::holds_alternative<Restart>(fault) && world.is_retired(id))
+        return "was lost when the cluster was forced";
     if (std::holds_alternative<DiskRestore>(fault) && !world.would_affect(id, fault))
         return "has no backup";
     if (std::holds_alternative<Crash>(fault) && !world.is_up(id)) return "is down already";

@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "kv/linearizability/checker.hpp"
+#include "kv/observe/forced_history.hpp"
+#include "kv/observe/membership.hpp"
 #include "kv/observe/offline.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
@@ -53,7 +55,8 @@ scenarios::RunResult result_of(const raft::Findings& violations,
 Result<Judgement> judge(const sim::Trace& trace, const std::string& file, ExplainMode explain) {
     try {
         const kv::OfflineJudgement offline = kv::judge_offline(trace);
-        const linearizability::Verdict verdict = linearizability::check(offline.history);
+        const linearizability::Verdict verdict = kv::check_clusters(
+            {offline.history, offline.beginnings, kv::traits_in(trace).has_own_state});
         Judgement judgement;
         scenarios::RunResult result = result_of(offline.findings, verdict, trace);
         judgement.findings = std::move(result.findings);

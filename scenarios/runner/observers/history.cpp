@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/observe/forced_history.hpp"
 #include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -36,9 +37,11 @@ JudgedHistory check_history(const kv::OperationTracker& operations,
     const linearizability::History& history = operations.history();
     // Try the commit order as the linearization. check() would do that too, but would copy the
     // order.
-    const bool has_defect = verify_order(history, operations.commit_order()).has_value();
-    if (!has_defect) return {std::string(name_of(linearizability::Path::witness))};
-    const linearizability::Verdict verdict = linearizability::check(history, budget);
+    const bool is_one_cluster = operations.beginnings().empty();
+    if (is_one_cluster && !verify_order(history, operations.commit_order()))
+        return {std::string(name_of(linearizability::Path::witness))};
+    const linearizability::Verdict verdict =
+        kv::check_clusters({history, operations.beginnings(), !operations.knows_effects()}, budget);
     JudgedHistory judged{std::string(linearizability::name_of(verdict.path))};
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         judged.finding = finding_of(*verdict.violation,
@@ -53,6 +56,16 @@ JudgedHistory check_history(const kv::OperationTracker& operations,
                         history.size(), verdict.steps));
     }
     return judged;
+}
+
+void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list) {
+    const std::uint64_t lost =
+        kv::count_lost_writes({operations.history(), operations.beginnings()});
+    if (lost == 0) return;
+    list.push_back(
+        {"force.lost_writes",
+         fmt::format("the loss of at least {} acknowledged write{}", lost, lost == 1 ? "" : "s"),
+         "a forced cluster need only keep what its survivor's disk records as committed"});
 }
 
 std::string unobserved_violations(const kv::OperationTracker& operations) {

@@ -7,6 +7,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/observe/operation_tracker.hpp"
+#include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -24,5 +25,8 @@ std::string unobserved_violations(const kv::OperationTracker& operations);
 // Returns that as a finding. If the run has `others` beyond early warnings, it would add nothing.
 std::optional<Finding> unobserved_violation(const kv::OperationTracker& operations,
                                             const std::vector<Finding>& others);
+
+// Notes how many writes the forced clusters of a run have lost, if any.
+void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list);
 
 }  // namespace whitewater::scenarios

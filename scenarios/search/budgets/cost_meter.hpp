@@ -17,7 +17,8 @@ class CostMeter : public sim::Sink {
 
     void on_record(const sim::Record& event, std::string_view text) override {
         // The meters assume that all servers vote, and that nobody asks for an election.
-        is_over_ = is_over_ || meters::is(event, kv::TraceKind::members) ||
+        is_over_ = is_over_ || kv::is_request_to_force(event) ||
+                   meters::is(event, kv::TraceKind::members) ||
                    (meters::is(event, kv::TraceKind::requested) &&
                     kv::RequestKind{event.label} < kv::RequestKind::snapshot);
         if (is_over_) return;

@@ -44,6 +44,7 @@ class RunMeter::Duties {
     void add(const sim::Record& event) {
         finish({});
         is_over_ = is_over_ || event.seq > most_events || event.seq < last_.seq;
+        is_over_ = is_over_ || kv::is_request_to_force(event);  // the model knows only one cluster
         last_trigger_ = is_over_ ? duties::Trigger::nothing : duties::trigger_of(event);
         if (last_trigger_ != duties::Trigger::nothing) last_ = event;
     }

@@ -55,7 +55,9 @@ class RunWriter {
             if (has_kind(event, TraceKind::step) && !add_step(event)) return text_;
             if (event.kind == sim::Kind::fault_on) add_fault(event);
             if (has_kind(event, TraceKind::requested)) add_request(event);
-            if (has_kind(event, TraceKind::invoke) && !is_of_kept_load(event))
+            if (has_kind(event, TraceKind::forced)) reader_ = event.peer;
+            if (has_kind(event, TraceKind::invoke) && event.node != reader_ &&
+                !is_of_kept_load(event))
                 add(event.time, name_of(event.node) + " " + std::string(trace_.text_of(event.seq)));
         }
         wait_until(failure_.at + microseconds(1));  // the run must still see the failure
@@ -120,6 +122,10 @@ class RunWriter {
     }
 
     void add_request(const Record& event) {
+        if (kv::RequestKind{event.label} == kv::RequestKind::force_cluster) {
+            is_stopping_ = true;  // it waits, as `stop` does
+            return add(event.time, std::string(trace_.text_of(event.seq)));
+        }
         if (kv::RequestKind{event.label} == kv::RequestKind::operation)
             return add(event.time, std::string(trace_.text_of(event.seq)));
         if (event.label == 0 || kv::RequestKind{event.label} > kv::RequestKind::snapshot) return;
@@ -167,6 +173,7 @@ class RunWriter {
     std::map<Seq, Duration> durations_;  // of faults that ended by themselves
     std::set<Seq> campaigns_;            // `elect` steps, which inject faults of their own
     std::set<Seq> kept_loads_;
+    NodeId reader_;  // the client with which `force` reads the keys
     bool is_electing_ = false;
     bool is_stopping_ = false;
     bool has_ended_ = false;

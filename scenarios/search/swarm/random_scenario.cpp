@@ -139,6 +139,15 @@ Script game_against_application(const Draws& draws, Swarm swarm, std::uint64_t s
     return script;
 }
 
+// The checks of lasting faults need more voters than such a game leaves.
+Script game_with_forced_cluster(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    if (claim(swarm, Setting::nodes)) swarm.base.setup.nodes = draws.any_of({3U, 3U, 3U, 5U});
+    swarm.fixed.insert(Setting::liveness);
+    Script script = script_with_all_features(draws, swarm, seed);
+    play_forced_cluster(script);
+    return script;
+}
+
 // Our own Raft is checked for an uncommitted write only with `each-voter`.
 Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
@@ -214,6 +223,8 @@ Swarm around_own_election(Swarm swarm) {
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
+    if (swarm.can_force_cluster && draws["forces cluster"].one_in(32))
+        return game_of(game_with_forced_cluster(draws["forced cluster"], swarm, seed));
     // Chains take about half of a guest's time. More would halve what the others find. Our own Raft
     // gets fewer, because only the others find its mistakes with leases, sessions, and disks.
     const std::uint64_t percent_chains = is_for_guest(swarm) ? 40 : 25;

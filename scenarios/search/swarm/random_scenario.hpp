@@ -41,6 +41,7 @@ struct Swarm {
     // them rot. Without such an option, `missing` tells whether they do.
     std::map<DiskRots::Area, std::vector<std::string>> checked_files{};
     std::string rot_option{};
+    bool can_force_cluster = false;
 };
 
 class GuestRaft;

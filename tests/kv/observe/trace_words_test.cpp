@@ -112,7 +112,7 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
         const auto is_it = [&row](const auto& list) { return list.name == row.label; };
         EXPECT_TRUE(std::any_of(schema.labels.begin(), schema.labels.end(), is_it)) << row.label;
     }
-    EXPECT_EQ(schema.kinds.back().kind, static_cast<sim::Kind>(TraceKind::observed));
+    EXPECT_EQ(schema.kinds.back().kind, static_cast<sim::Kind>(TraceKind::forced));
     EXPECT_EQ(schema.fields.size(), static_cast<std::size_t>(Field::deadline) + 1);
     EXPECT_EQ(words_in(schema, "result"), static_cast<std::size_t>(ResultWord::timeout) + 1);
     EXPECT_EQ(words_in(schema, "evidence"), raft::evidence_count);

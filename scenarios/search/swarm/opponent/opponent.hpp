@@ -84,4 +84,8 @@ void set_clocks_back(Script& script);
 // last move, because a game may lose only one disk.
 void interrupt_replacement(Script& script);
 
+// Forces a new cluster from one voter, which may lag or lead in vain, and then restarts and grows
+// it.
+void play_forced_cluster(Script& script);
+
 }  // namespace whitewater::scenarios

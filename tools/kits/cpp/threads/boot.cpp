@@ -23,6 +23,7 @@ Boot::Boot(FrameReader frame) : frame_(std::move(frame)) {
     read_files();
     frame_.read(start_.next_file, start_.disk_faults, start_.snapshot_every);
     file_faults_ = read_file_faults(frame_);
+    frame_.read(start_.mixes_versions, start_.forces_cluster);
 }
 
 // The frame has some settings between the snapshot and the keys.
