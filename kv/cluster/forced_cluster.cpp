@@ -144,6 +144,7 @@ void ForcedCluster::begin_again() {
     forced.hash = static_cast<std::uint64_t>(kept_until.us);
     cluster_.operations_.begin_again(reader_, kept_until);
     cluster_.on_observation(forced);
+    cluster_.members_changed();
     cluster_.commit_times_.clear();
     cluster_.last_proposal_ = {};
     cluster_.last_acknowledged_ = {};

@@ -39,7 +39,7 @@ bool Membership::follow(const raft::Observation& observation, const ServerView& 
         fresh.sizes_ = std::move(sizes_);
         fresh.is_log_hidden_ = is_log_hidden_;
         *this = std::move(fresh);
-        return true;
+        return false;  // the first members of a cluster are no change
     }
     if (is_log_hidden_) return follow_hidden(observation);
     // After a restart, used_by() returns the first configuration until the server reports another.

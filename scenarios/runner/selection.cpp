@@ -20,6 +20,12 @@ NodeSet nodes_in_range(const SelectorItem& item) {
     return range;
 }
 
+// A server that a forced cluster has lost is no part of `all`, but `n2 is down` still holds.
+NodeSet nodes_with_names(const kv::Cluster& cluster) {
+    const kv::ClusterSettings& settings = cluster.settings();
+    return NodeSet::first(settings.nodes + settings.learners + settings.spares) | cluster.clients();
+}
+
 }  // namespace
 
 NodeSet Selection::followers(NodeSet among) const {
@@ -81,7 +87,7 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
     const std::uint32_t minority = configuration.voters().size() - majority;
     const auto argument = [this, &item, &context] {
         Context inner = context;
-        inner.allowed = cluster_.servers() | cluster_.clients();
+        inner.allowed = nodes_with_names(cluster_);
         return nodes_of(item.argument.front(), inner);
     };
     const auto one_leader = [this](NodeSet among) {
@@ -159,7 +165,7 @@ std::optional<Selector> Selection::missing_part(const Selector& selector, NodeSe
 std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
     const std::vector<const Selector*>& line, Key key) const {
     Context context;
-    context.allowed = cluster_.servers() | cluster_.clients();
+    context.allowed = nodes_with_names(cluster_);
     context.named = context.allowed;  // so `rest` matches nothing in this first pass
     NodeSet named;
     for (std::size_t i = 0; i < line.size(); ++i) {
