@@ -119,6 +119,7 @@ class OwnStateStory {
                                list_of(trace_.details(event.seq).nodes(sim::DetailKey::nodes)));
         if (has_kind(event, TraceKind::forced))
             return fmt::format("A new cluster began with the disk of {}.", node);
+        if (precedes_new_cluster(event)) return node + "'s process ended.";
         if (event.kind == Kind::boot) return node + " restarted.";
         // For a failed sync, the path is in the text of its cause, the call that began the sync.
         if (event.kind == Kind::file_error)
@@ -135,6 +136,14 @@ class OwnStateStory {
         if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
             return plain + " The servers promised that it never happened.";
         return event.kind == Kind::crash ? plain + activity_at(event) + losses_of(event) : plain;
+    }
+
+    // Returns true for the planned end of a survivor's process, which the trace shows as a crash.
+    bool precedes_new_cluster(const Record& end) const {
+        if (end.kind != Kind::crash) return false;
+        const Seq forced = trace_.next(end.node, end.seq, of_kind(TraceKind::forced));
+        return forced != 0 && trace_.event(forced).time == end.time &&
+               trace_.previous(nobody, forced, is_request_to_force) < end.seq;
     }
 
     std::string place_of(Seq stall) const {

@@ -208,8 +208,8 @@ void Harness::add_later_functions() {
     });
     receive<&ww_harness::leave>([](ww_harness* harness) {
         perform(harness, "leave", {}, [](Guest& guest) {
-            guest.context_->note(guest.context_->stays_member ? "it has shut down"
-                                                              : "it leaves the cluster");
+            const bool stays = guest.context_->stays_member || guest.context_->is_forcing_tool();
+            guest.context_->note(stays ? "it has shut down" : "it leaves the cluster");
             guest.context_->call.leaves = true;
         });
     });

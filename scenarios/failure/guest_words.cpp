@@ -160,7 +160,8 @@ std::string command_words(const ww_bytes& command) {
 }
 
 std::string start_words(const ww_start& from) {
-    const std::string opening = from.forces_cluster == 0 ? "starts with members" : "forces a cluster with members";
+    const std::string opening =
+        from.forces_cluster == 0 ? "starts with members" : "forces a cluster with members";
     if (from.folder != nullptr && *from.folder != '\0') {
         std::string text = opening + member_words({from.members, from.member_count});
         for (const ww_file& file : std::span(from.files, from.file_count))

@@ -252,6 +252,7 @@ std::string Administrator::obstacle(const Request& request) const {
     const auto about = [](NodeSet nodes, const char* what) {
         return name_of(nodes.lowest()) + what;
     };
+    if (cluster_.is_being_forced()) return "the forced cluster had not begun yet";
     if (const NodeSet gone = (request.who | request.learners) - cluster_.servers();
         !gone.is_empty())
         return about(gone, " was lost when the cluster was forced; add a spare");

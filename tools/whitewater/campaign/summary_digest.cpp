@@ -55,6 +55,14 @@ void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::stri
                                 counted(halts->second.runs, "run"), halts->second.example.what));
 }
 
+void add_lost_writes(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    const auto losses = tally.exemptions.find("force.lost_writes");
+    if (losses == tally.exemptions.end()) return;
+    notes.push_back(
+        fmt::format("a forced cluster lost writes in {}, which alone is no failure; first {}",
+                    counted(losses->second.runs, "run"), losses->second.example.what));
+}
+
 // Adds a line for each thing that the adapter could report, with the checks that need it.
 void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string>& notes) {
     constexpr std::size_t room = 90;  // characters for the names of the checks
@@ -228,6 +236,7 @@ void Summary::add_notes(Digest& digest) const {
         digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
                                "; --verbose lists them");
     add_halts_after_damage(total_, digest.notes);
+    add_lost_writes(total_, digest.notes);
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
     if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)
