@@ -7,6 +7,7 @@
 #include <array>
 #include <optional>
 
+#include "kv/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/printable.hpp"
@@ -111,6 +112,11 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
     EventFilter filter = options.filter;
     const std::string_view format = options.format.name;
     filter.with_arrivals = true;
+    if (format == "history" &&
+        std::any_of(trace.records.begin(), trace.records.end(), kv::is_request_to_force))
+        remark =
+            "a forced cluster may lose writes, which a history can't express; check the trace "
+            "instead\n";
     if (format == "history") return write_history(trace, options.file, out);
     if (format == "jsonl") {
         sim::write_jsonl(trace, out);
