@@ -11,6 +11,13 @@ namespace {
 constexpr std::uint64_t tool_has_ended = 0;
 constexpr std::uint64_t survivor_may_be_down = 1;
 
+// n3 reports its bootstrap entry at once, and is killed before its store has written it. A library
+// may refuse to force a cluster from such a disk.
+bool may_be_blank(const ServerView& server) {
+    const bool has_taken_part = server.term.value > 1 || server.committed.value > 0;
+    return server.durable.value <= (has_taken_part ? 0U : 1U);
+}
+
 }  // namespace
 
 // Passes on only what the tool first finds on the disk. hashicorp's RecoverCluster then applies
@@ -214,8 +221,8 @@ const char* Cluster::obstacle_to_force(NodeId survivor) const {
     if (!configuration().voters().contains(survivor)) return "it is no voter";
     if (world_.lost_disks().all().contains(survivor)) return "it has lost its disk";
     if (elections_ == 0) return "the cluster has never had a leader";
-    if (!settings_.traits.hides_log && view(survivor).durable == raft::Index{})
-        return "it has saved no entry";
+    if (!settings_.traits.hides_log && may_be_blank(view(survivor)))
+        return "its disk may still be blank";
     // The last address belongs to add_probe_client().
     if (settings_.clients + 1 >= max_clients) return "that needs a setup with at most 61 clients";
     return nullptr;

@@ -148,7 +148,7 @@ class StepRunner {
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     bool has_stopped(const Stopping& stopping);
-    // These two are in faults/force_step.cpp.
+    // These two are in forcing/force_step.cpp.
     void force_cluster(NodeSet who, const Step& step);
     bool is_forced(const Forcing& forcing);
     void check_watches();

@@ -12,7 +12,7 @@ write("H", 1, "mine", "", 16384, 0, 0, 0, 3)
 while True:
     frame = read()
     if frame[:1] == b"B":
-        rates = frame[:-56]  # seven later fields follow, of eight bytes each without files
+        rates = frame[:-72]  # nine later fields follow, of eight bytes each without files
         yields, stalls, longest = (int.from_bytes(rates[i:][:8], "little") for i in (-24, -16, -8))
         write("Z", longest, f"rates {yields} {stalls}")
     if frame[:1] == b"W":

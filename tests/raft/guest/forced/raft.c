@@ -4,7 +4,7 @@
  * correct tools, and the variable BUGS plants a mistake. */
 #include <stdio.h>
 
-#define whitewater_raft plain_raft
+#define whitewater_raft plain_raft  // NOLINT(readability-identifier-naming)
 #include "../../../tools/project/faulty_raft.c"  // NOLINT(bugprone-suspicious-include)
 #undef whitewater_raft
 
@@ -57,8 +57,8 @@ static void step_and_record(void* self, const ww_event* event) {
     step(s, event);
     if (s->last == last) return;
     char digits[24];
-    const int size = snprintf(digits, sizeof digits, BUG("signs_the_key") ? "+%u" : "%u",
-                              (unsigned)s->commit);
+    const int size =
+        snprintf(digits, sizeof digits, BUG("signs_the_key") ? "+%u" : "%u", (unsigned)s->commit);
     const ww_key key = {{WW_COMMITTED_KEY, strlen(WW_COMMITTED_KEY)}, {digits, (size_t)size}};
     const ww_save save = {sizeof save, s->voted_for, s->term, .keys = &key, .key_count = 1};
     s->harness->save(s->harness, &save);

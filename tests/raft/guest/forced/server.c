@@ -53,16 +53,16 @@ static void crash(void* self) {
 }
 
 const ww_raft* whitewater_raft(void) {
-    static const ww_raft raft = {
-        .struct_size = sizeof raft,
-        .header_version = WW_HEADER_VERSION,
-        .name = "register",
-        .supports = WW_OWN_STATE | WW_HIDDEN_LOG | WW_SUPPORTS_FILES | WW_SUPPORTS_SHUTDOWN |
-                    WW_SUPPORTS_MEMBERSHIP | WW_SUPPORTS_FORCED_CLUSTER,
-        .start = start,
-        .step = step,
-        .status = status,
-        .crash = crash,
-        .requests = WW_GET | WW_PUT};
+    static const ww_raft raft = {.struct_size = sizeof raft,
+                                 .header_version = WW_HEADER_VERSION,
+                                 .name = "register",
+                                 .supports = WW_OWN_STATE | WW_HIDDEN_LOG | WW_SUPPORTS_FILES |
+                                             WW_SUPPORTS_SHUTDOWN | WW_SUPPORTS_MEMBERSHIP |
+                                             WW_SUPPORTS_FORCED_CLUSTER,
+                                 .start = start,
+                                 .step = step,
+                                 .status = status,
+                                 .crash = crash,
+                                 .requests = WW_GET | WW_PUT};
     return &raft;
 }
