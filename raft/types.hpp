@@ -113,6 +113,7 @@ struct Settings {
     bool forces_cluster = false;
     bool runs_old_version = false;  // only if the run mixes versions
     bool is_downgraded = false;  // it runs the old version after the new one
+    bool is_in_forced_cluster = false;  // from the forced start on, also for newcomers
 };
 
 }  // namespace whitewater::raft

@@ -71,6 +71,7 @@ constexpr CommonName common_name_rows[] = {
     {"unelected leader", "entries_from_winner",
      "a server sent entries in a term that it didn't win"},
     // Others
+    {"refused downgrade", "downgrade", "the old version halted on the disk of the new one"},
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},
     {"unobserved files", "adapter.unobserved_change",
      "a server used its files in a way that Whitewater can't follow"},

@@ -48,6 +48,7 @@ enum class Feature {
     cold_start,    // the steps begin before the servers have heard of each other
     file_faults,   // its adapter can let the calls of some files fail
     two_versions,  // an older version can run beside it
+    forced_cluster,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -107,6 +108,8 @@ inline constexpr FeatureRow feature_rows[] = {
     {Feature::file_faults, "file-faults",
      "this Raft doesn't declare that it can fail the calls of single files"},
     {Feature::two_versions, "two-versions", "this Raft runs in only one version"},
+    {Feature::forced_cluster, "forced-cluster",
+     "this Raft doesn't declare that it can force a new cluster"},
 };
 // clang-format on
 

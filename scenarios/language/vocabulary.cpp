@@ -128,7 +128,7 @@ constexpr auto step_statements = std::to_array<std::string_view>(
      "hold",    "release", "crash",    "restart",  "pause",   "resume", "wipe",    "disk",
      "clock",   "chaos",   "transfer", "add",      "promote", "remove", "members", "snapshot",
      "load",    "stop",    "elect",    "repeat",   "damage",  "backup", "restore", "apply",
-     "kill",    "do",      "upgrade",  "downgrade"});
+     "kill",    "do",      "upgrade",  "downgrade", "force"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -164,7 +164,7 @@ constexpr auto free_words = std::to_array<std::string_view>(
     {"elect",      "repeat",           "damage",   "backup",         "restore", "garbling",
      "read_index", "read_index_reply", "apply",    "kill",           "rename",  "read",
      "do",         "answer",           "pre_vote", "pre_vote_reply", "other",   "voter",
-     "loses",      "upgrade",          "downgrade"});
+     "loses",      "upgrade",          "downgrade", "force"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

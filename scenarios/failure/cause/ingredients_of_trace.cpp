@@ -111,6 +111,7 @@ class IngredientReader {
         if (kind == kv::RequestKind::upgrade) note("upgrade");
         if (kind == kv::RequestKind::downgrade) note("downgrade");
         if (kind == kv::RequestKind::restart) note("other_settings");
+        if (kind == kv::RequestKind::force_cluster) note("forced_cluster");
         if (kind == kv::RequestKind::transfer)
             note("transfer");
         else if (kind < kv::RequestKind::snapshot)

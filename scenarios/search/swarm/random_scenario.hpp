@@ -42,6 +42,7 @@ struct Swarm {
     std::map<DiskRots::Area, std::vector<std::string>> checked_files{};
     std::string rot_option{};
     bool has_upgrades = false;  // each scenario begins on an old version, and upgrades servers
+    bool can_force_cluster = false;
 };
 
 class GuestRaft;

@@ -56,7 +56,7 @@ void StepRunner::end_restart(const Stopping& stopping) {
     if (stopping.restart == 0) return;
     sim::World& world = cluster_.world();
     const NodeSet gone = world.lost_disks().wiped | cluster_.departed();
-    const NodeSet servers = stopping.nodes - cluster_.up() - gone;
+    const NodeSet servers = (stopping.nodes & cluster_.servers()) - cluster_.up() - gone;
     if (servers.is_empty()) return;
     world.set_cause(stopping.restart);
     world.inject(sim::OnMachines{servers, Restart{}});
