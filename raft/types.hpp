@@ -111,8 +111,8 @@ struct Settings {
     // Only for other Rafts; see ww_start.
     bool mixes_versions = false;
     bool forces_cluster = false;
-    bool runs_old_version = false;  // only if the run mixes versions
-    bool is_downgraded = false;  // it runs the old version after the new one
+    bool runs_old_version = false;      // only if the run mixes versions
+    bool is_downgraded = false;         // it runs the old version after the new one
     bool is_in_forced_cluster = false;  // from the forced start on, also for newcomers
 };
 

@@ -214,6 +214,8 @@ foreach(part Summaries Builds Stops)
   whitewater_script(base/${part} tools TIER ci
     COMMAND ${tests}/tools/project/history ${whitewater} ${part})
 endforeach()
+whitewater_script(project/upgrades tools TIER ci
+  COMMAND ${tests}/tools/project/upgrades ${whitewater})
 whitewater_script(project/two_bugs tools TIER ci
   COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
 whitewater_script(project/killed tools TIER ci

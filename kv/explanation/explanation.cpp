@@ -12,12 +12,12 @@
 #include "kv/explanation/claims/related_violations.hpp"
 #include "kv/explanation/diverged_state.hpp"
 #include "kv/explanation/files/file_story.hpp"
+#include "kv/explanation/files/other_version.hpp"
 #include "kv/explanation/gist.hpp"
 #include "kv/explanation/guest_log.hpp"
 #include "kv/explanation/own_state_story.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
-#include "kv/explanation/files/other_version.hpp"
 
 namespace whitewater::kv {
 

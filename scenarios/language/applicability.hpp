@@ -12,7 +12,8 @@ namespace whitewater::scenarios {
 
 // The features that Whitewater's own Raft lacks.
 inline const std::set<Feature> lacking_in_our_raft{Feature::threads, Feature::files,
-                                                   Feature::file_faults, Feature::two_versions, Feature::forced_cluster};
+                                                   Feature::file_faults, Feature::two_versions,
+                                                   Feature::forced_cluster};
 
 // Returns true if a Raft without these features can meet what the row describes.
 inline bool can_meet(const StepRow& row, const std::set<Feature>& lacking) {

@@ -42,9 +42,9 @@ struct RowFinder {
 
     void operator()(const Administration& request) {
         // In the order of Administration::Kind.
-        constexpr std::string_view names[] = {"transfer", "add",       "add as learner", "promote",
-                                              "remove",   "members",   "snapshot",       "do", "force cluster",
-                                              "upgrade",  "downgrade", "restart with"};
+        constexpr std::string_view names[] = {
+            "transfer", "add", "add as learner", "promote", "remove",    "members",
+            "snapshot", "do",  "force cluster",  "upgrade", "downgrade", "restart with"};
         add(names[static_cast<int>(request.kind)]);
         if (request.learners) add("members with learners");
     }

@@ -31,10 +31,10 @@ class RecoveryClients;
 // Executes the steps and reports a step that fails. Other checks, such as safety, are not its job.
 // Call advance() before every event until is_over() returns true or failure() has a value.
 //
-// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, `force`, a planned
-// restart such as `upgrade`, an operation with `->`, and `always|never ... for`. Conditions are
-// checked after every event. Once one holds, the next steps run before any other event, even one at
-// the same time.
+// Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, `force`, a
+// planned restart such as `upgrade`, an operation with `->`, and `always|never ... for`. Conditions
+// are checked after every event. Once one holds, the next steps run before any other event, even
+// one at the same time.
 class StepRunner {
   public:
     // `scenario` and `cluster` must outlive this object.

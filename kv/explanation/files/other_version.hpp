@@ -8,9 +8,9 @@
 
 namespace whitewater::kv {
 
-// Returns a sentence about the last start of the server that has stopped, or whose store has failed,
-// if that start changed its version. After a power loss, it returns nullopt, because a lost write
-// is as likely a cause.
+// Returns a sentence about the last start of the server that has stopped, or whose store has
+// failed, if that start changed its version. After a power loss, it returns nullopt, because a lost
+// write is as likely a cause.
 std::optional<Sentence> start_in_other_version(const sim::Trace& trace);
 
 }  // namespace whitewater::kv

@@ -115,7 +115,9 @@ class Pipeline final : public RunCounter {
     const RunSource& source_;
     PipelineOptions options_;
     ProgressLine line_;
-    UpgradeTriage upgrades_{source_, line_, options_.has_causes ? UpgradeTriage::Effort::brief : UpgradeTriage::Effort::thorough};
+    UpgradeTriage upgrades_{
+        source_, line_,
+        options_.has_causes ? UpgradeTriage::Effort::brief : UpgradeTriage::Effort::thorough};
     // By a failure's ID and the ID with which it began: the folder of the first such failure. It
     // becomes empty once find_causes() has reused it for an example.
     std::map<std::pair<std::string, std::string>, std::string> first_folders_;
