@@ -188,8 +188,7 @@ test('the page says why a client sent a request again, and links both entries', 
   const { page, close } = await open(chrome, pageOf(join(root, 'scenarios/library/bugs/no_dedup.scenario')));
   const found = await page.evaluate(() => {
     const { run, verdictEvent } = window.whitewater.app.model;
-    const { a, term } = run.trace.events;
-    return { seq: verdictEvent, proposals: run.logs.proposalsOf(run.logs.operationIn(a[verdictEvent], term[verdictEvent])) };
+    return { seq: verdictEvent, proposals: run.logs.proposalsOf(run.logs.operationAt(verdictEvent)) };
   });
   assert.ok(found.seq > 0);
   await page.click('.opening > button');

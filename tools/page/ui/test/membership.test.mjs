@@ -118,3 +118,18 @@ test('the page claims nothing about a hidden log', async () => {
   const segment = run.kinds.of('send').find((seq) => run.label(seq) === 'other');
   assert.equal(run.messages.shape(segment).sort, 'heartbeat');
 });
+
+// n1 never committed y, and the lost servers used its index and n1's next term for z.
+test('a forced cluster has its own entries, state, and members', async () => {
+  const [adapter, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `forced.${end}`));
+  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', adapter, 'tests/raft/guest/forced/raft.c'], { cwd: root });
+  writeFileSync(scenario, ['nodes 3', 'clients 2', 'requires nothing', 'option keeps snapshot', 'elect n1',
+    'c1 put x 1 -> ok', 'wait 100ms', 'isolate n1', 'c2 put y kept via n1', 'elect n2',
+    ...Array(3).fill('c1 append z a via n2 -> ok'), 'force cluster from n1', 'c1 put w new -> ok'].join('\n'));
+  execFileSync(whitewater, ['run', scenario, '--raft', adapter, '--trace', trace], { stdio: 'pipe' });
+  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+  const values = (node) => [...'wxyz'].map((key) => run.stores.at(node, run.last).get(key));
+  assert.deepEqual(values(1), ['new', '1', 'kept', undefined]);
+  assert.deepEqual(values(2), [undefined, '1', undefined, 'aaa']);
+  assert.deepEqual([1, run.last].map((seq) => run.configurations.of(1, seq).voters), [[1, 2, 3], [1]]);
+});

@@ -90,33 +90,45 @@ export class Configurations {
   private readonly changes: ByNode; // by server; 0: of the committed configuration
 
   constructor(private readonly run: Source) {
-    const { a, term } = run.trace.events;
     this.changes = run.kinds.byNode('configured', 'members', 'recovered');
     for (const seq of run.kinds.of('configured', 'members')) {
       const [voters, oldVoters, learners] =
         ['voters', 'old_voters', 'learners'].map((name) => run.details.nodes(seq, name));
       const configuration = new Configuration({ voters, oldVoters, learners }, seq, run.servers);
-      const entry = `${a[seq]} ${term[seq]}`;
+      const entry = this.entryKey(seq);
       this.parsed.set(seq, configuration);
       if (!this.byEntry.has(entry)) this.byEntry.set(entry, configuration);
     }
     this.isFixed = this.parsed.size === 0;
-    this.first = this.inEntry(0, 0) ??
+    this.first = this.firstOf(0) ??
       new Configuration({ voters: run.servers, oldVoters: [], learners: [] }, 0, run.servers);
+  }
+
+  // The first members of a cluster stand at index 0.
+  private entryKey(mention: Seq): string {
+    const { clusters, trace: { events: { a, term } } } = this.run;
+    const isFirst = a[mention] === 0;
+    const cluster = isFirst ? clusters.at(mention) : clusters.ofTerm(term[mention], mention);
+    return `${cluster} ${a[mention]} ${term[mention]}`;
+  }
+
+  private firstOf(cluster: number): Configuration | undefined {
+    return this.byEntry.get(`${cluster} 0 0`);
   }
 
   // Returns the configuration that a server uses after `seq`.
   of(node: number, seq: Seq): Configuration {
-    return this.parsed.get(lastUpTo(this.changes(node), seq)) ?? this.first;
+    const change = lastUpTo(this.changes(node), seq);
+    return this.parsed.get(change) ?? this.firstOf(this.run.clusters.at(change)) ?? this.first;
   }
 
   committed(seq: Seq): Configuration {
     return this.of(0, seq);
   }
 
-  // Returns the contents of an entry. Their `seq` is the first event that names them.
-  inEntry(index: number, term: number): Configuration | undefined {
-    return this.byEntry.get(`${index} ${term}`);
+  // Returns the contents of the entry that an event names. Their `seq` is the first such event.
+  inEntry(mention: Seq): Configuration | undefined {
+    return this.byEntry.get(this.entryKey(mention));
   }
 
   // Returns the configuration of the latest leader or, without a leader, the latest one that a

@@ -1,4 +1,5 @@
 // Finds each server's log after any event, and the operation that each entry carries.
+import type { Clusters } from './clusters.js';
 import type { Kinds } from './kinds.js';
 import type { Names } from './names.js';
 import type { Events, Seq } from './trace.js';
@@ -22,7 +23,8 @@ export class Logs {
   private readonly openings = new Set<string>(); // index and term of entries that open a session
   private readonly expired = new Set<string>(); // and of entries whose session has expired
 
-  constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds) {
+  constructor(private readonly events: Events, private readonly names: Names, kinds: Kinds,
+    private readonly clusters: Clusters) {
     const { node, a, label, op, term } = events;
     const [opened, expired] = ['opened', 'expired'].map((word) => names.label('effect', word));
     kinds.of('apply').forEach((seq) => {
@@ -54,12 +56,20 @@ export class Logs {
     return this.expired.has(`${index} ${term}`);
   }
 
-  // Returns the operation that the entry carries, or 0 if it is unknown.
-  operationIn(index: number, term: number): number {
-    let seq = this.proposed[index] ?? 0;
-    while (seq !== 0 && this.events.term[seq] !== term) seq = this.before[seq];
-    return this.events.op[seq];
+  // Returns the operation that the entry carries after the event `now`, or 0 if it is unknown.
+  operationIn(index: number, term: number, now: Seq): number {
+    const { clusters, events } = this;
+    const cluster = clusters.ofTerm(term, now);
+    for (let seq = this.proposed[index] ?? 0; seq !== 0; seq = this.before[seq])
+      if (events.term[seq] === term && clusters.at(seq) === cluster) return events.op[seq];
+    return 0;
   }
+
+  // Does that for the entry that an event names.
+  operationAt(seq: Seq): number {
+    return this.operationIn(this.events.a[seq], this.events.term[seq], seq);
+  }
+
   // Returns the events at which a leader appended the operation. A retry adds another one.
   proposalsOf(op: number): Seq[] {
     return this.byOp.get(op) ?? [];
@@ -97,7 +107,7 @@ export class Logs {
       hash: b[by],
       kind: this.opensSession(index, term[by]) ? 'session'
         : this.names.labelWord(kind[by], label[by]),
-      op: this.operationIn(index, term[by]),
+      op: this.operationAt(by),
       seq: by,
     };
   }

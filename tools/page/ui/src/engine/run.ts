@@ -1,5 +1,6 @@
 // Answers every question about a run. The answers depend only on the trace and an event.
 import { Causes } from './causes.js';
+import { Clusters } from './clusters.js';
 import { Configurations } from './configurations.js';
 import { CrashedLogs, type Remains } from './crashed_logs.js';
 import { Details } from './details.js';
@@ -49,8 +50,9 @@ export class Run {
   readonly hasOwnState = this.hasTrait('own_state');
   readonly hidesLog = this.hasTrait('hidden_log');
   readonly fields = new Fields(this.trace.facts);
-  readonly snapshots = new Snapshots(this.trace.events, this.kinds);
-  readonly logs = new Logs(this.trace.events, this.names, this.kinds);
+  readonly clusters = new Clusters(this.trace.events, this.kinds);
+  readonly logs = new Logs(this.trace.events, this.names, this.kinds, this.clusters);
+  readonly snapshots = new Snapshots(this.trace.events, this.kinds, this.logs, this.clusters);
   private readonly crashedLogs = new CrashedLogs(this.trace.events, this.names, this.kinds);
   private readonly pauses = this.kinds.byNode('pause', 'resume', 'crash', 'boot');
   private readonly boots = this.kinds.byNode('boot');
@@ -79,7 +81,7 @@ export class Run {
   get stores(): Stores {
     const { trace, kinds, names, logs, operations } = this;
     return (this.cachedStores ??=
-      new Stores(trace.events, kinds, names, logs, operations, this.snapshots));
+      new Stores(trace.events, kinds, names, logs, operations, this.snapshots, this.clusters));
   }
   get disks(): Disks {
     return (this.cachedDisks ??= new Disks(this.trace.events, this.names, this.kinds));
@@ -191,8 +193,9 @@ export class Run {
     const remains = this.remains(node, seq);
     if (index < 1 || index > (remains?.last ?? this.value(node, 'last', seq))) return undefined;
     const { events } = this.trace;
-    const applied = this.snapshots.applied[index - 1];
-    if (applied && index <= events.a[this.snapshotOf(node, seq)])
+    const snapshot = this.snapshotOf(node, seq);
+    const applied = this.snapshots.applied[this.clusters.at(snapshot)][index - 1];
+    if (applied && index <= events.a[snapshot])
       return this.logs.entry(events.node[applied], index, applied);
     return remains?.recovery ? this.logs.recoveredEntry(node, index, seq, remains.recovery)
       : this.logs.entry(node, index, seq);

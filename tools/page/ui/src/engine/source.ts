@@ -1,4 +1,5 @@
 // The part of a Run that its lookup tables read. They can't import Run, because it imports them.
+import type { Clusters } from './clusters.js';
 import type { Details } from './details.js';
 import type { Kinds } from './kinds.js';
 import type { Seq, Trace } from './trace.js';
@@ -6,6 +7,7 @@ import type { Seq, Trace } from './trace.js';
 export interface Source {
   trace: Trace;
   kinds: Kinds;
+  clusters: Clusters;
   details: Details;
   servers: number[];
   kindName(seq: Seq): string;

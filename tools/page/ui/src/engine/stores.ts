@@ -1,5 +1,6 @@
 // Finds the contents of each server's key-value store after any event.
 import { countUpTo } from './rows.js';
+import type { Clusters } from './clusters.js';
 import type { Logs } from './logs.js';
 import type { Kinds } from './kinds.js';
 import type { Names } from './names.js';
@@ -19,23 +20,27 @@ interface Process {
 
 export class Stores {
   private readonly processes: Process[][] = []; // by server
-  private readonly reference: Process; // has the state of each snapshot
+  private readonly references: Process[]; // by cluster: has the state of each snapshot
+  private readonly apply: number;
   private readonly executed: number;
 
   constructor(
     private readonly events: Events, kinds: Kinds, names: Names, private readonly logs: Logs,
-    private readonly operations: Operations, snapshots: Snapshots) {
-    this.reference = { start: 0, base: 0, applied: snapshots.applied, copies: [new Map()] };
-    const apply = names.kind('apply');
+    private readonly operations: Operations, snapshots: Snapshots,
+    private readonly clusters: Clusters) {
+    this.references =
+      snapshots.applied.map((applied) => ({ start: 0, base: 0, applied, copies: [new Map()] }));
+    this.apply = names.kind('apply');
     const restored = names.kind('restored');
     this.executed = names.label('effect', 'executed');
     kinds.of('apply', 'recovered', 'restored').forEach((seq) => {
       const kind = events.kind[seq];
       const processes = (this.processes[events.node[seq]] ??= []);
-      const base = kind === restored ? Math.min(events.a[seq], snapshots.applied.length) : 0;
-      if (kind !== apply || processes.length === 0)
+      const applied = snapshots.applied[clusters.at(seq)];
+      const base = kind === restored ? Math.min(events.a[seq], applied.length) : 0;
+      if (kind !== this.apply || processes.length === 0)
         processes.push({ start: seq, base, applied: [], copies: [] });
-      if (kind === apply) processes[processes.length - 1].applied.push(seq);
+      if (kind === this.apply) processes[processes.length - 1].applied.push(seq);
     });
   }
 
@@ -43,7 +48,8 @@ export class Stores {
   at(node: number, seq: Seq): Map<string, string> {
     const process = this.processes[node]?.filter(({ start }) => start <= seq).at(-1);
     if (!process) return new Map();
-    process.copies[0] ??= this.after(this.reference, process.base);
+    const reference = this.references[this.clusters.at(process.start)];
+    process.copies[0] ??= this.after(reference, process.base);
     return this.after(process, countUpTo(process.applied, seq));
   }
 
@@ -52,15 +58,21 @@ export class Stores {
     const store = new Map(process.copies[copy]);
     for (let i = copy * interval; i < count; ++i) {
       if (i === (copy + 1) * interval) process.copies[++copy] = new Map(store);
-      this.execute(process.applied[i], store);
+      if (this.tookEffect(process.applied, i)) this.execute(process.applied[i], store);
     }
     return store;
   }
 
+  private tookEffect(entries: Seq[], position: number): boolean {
+    const seq = entries[position];
+    if (this.events.kind[seq] === this.apply) return this.events.label[seq] === this.executed;
+    // The trace doesn't say what a forced start did with an entry. It executes all but retries.
+    const op = this.logs.operationAt(seq);
+    return entries.findIndex((entry) => this.logs.operationAt(entry) === op) === position;
+  }
+
   private execute(seq: Seq, store: Map<string, string>): void {
-    const { a, label, term } = this.events;
-    if (label[seq] !== this.executed) return;
-    const operation = this.operations.of(this.logs.operationIn(a[seq], term[seq]));
+    const operation = this.operations.of(this.logs.operationAt(seq));
     if (!operation) return;
     const { verb, key, args } = operation;
     if (verb === 'put') store.set(key, args[0]);

@@ -20,8 +20,8 @@ export function numberText(run: Run, double: number): string {
 }
 
 // Returns the entry's index and term, and its operation if that is known.
-export function entryText(run: Run, index: number, term: number): string {
-  const op = run.logs.operationIn(index, term);
+export function entryText(run: Run, index: number, term: number, seq: Seq): string {
+  const op = run.logs.operationIn(index, term, seq);
   return `entry ${index} (term ${term})${op === 0 ? '' : ` with ${operationText(run, op)}`}`;
 }
 

@@ -158,15 +158,15 @@ function holders(
     `had it on disk. A majority is ${configuration.majority}.`;
   return [
     h('h3', {}, `Where the entry was ${when}`),
-    h('p', { class: 'quiet' }, printable(entryText(run, index, term))), list,
+    h('p', { class: 'quiet' }, printable(entryText(run, index, term, seq))), list,
     h('p', { class: configuration.isQuorum(durable) ? 'good' : 'bad' }, verdict),
   ];
 }
 
 // If a retry put the same operation into another entry, shows what happened to both.
 function duplicates(model: Model, seq: Seq): Node[] {
-  const { logs, trace: { events } } = model.run;
-  const op = logs.operationIn(events.a[seq], events.term[seq]);
+  const { logs } = model.run;
+  const op = logs.operationAt(seq);
   return op !== 0 && logs.proposalsOf(op).length > 1 ? fates(model, op) : [];
 }
 

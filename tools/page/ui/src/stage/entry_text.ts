@@ -39,8 +39,8 @@ export function entryText(run: Run, node: number, entry: Entry, seq: Seq): Entry
 }
 
 // The box has room only for the number of voters. The number of learners follows a plus.
-function configurationText(run: Run, { index, term }: Entry): Partial<EntryText> {
-  const configuration = run.configurations.inEntry(index, term);
+function configurationText(run: Run, entry: Entry): Partial<EntryText> {
+  const configuration = run.configurations.inEntry(entry.seq);
   if (!configuration) return {};
   const { isJoint, learners, sets, text } = configuration;
   return {

@@ -10,7 +10,7 @@ import { caption, type Priority } from './priorities.js';
 type Words = [string, string];
 type Phrase = (run: Run, seq: Seq, who: string) => Words | undefined;
 
-const quotedRequests = ['operation', 'upgrade', 'downgrade', 'restart'];
+const quotedRequests = ['operation', 'upgrade', 'downgrade', 'restart', 'force_cluster'];
 
 const phrases: [kind: string, Priority, Phrase][] = [
   ['configured', 'leader', configuredWords],
@@ -33,11 +33,11 @@ export function changeCaptions(run: Run): Caption[] {
 // Says that a leader begins a phase of a change, or that a server undoes one.
 export function configuredWords(run: Run, seq: Seq, who: string): Words | undefined {
   if (run.hidesLog) return undefined; // its leader reports a change only afterwards
-  const { a, node, term } = run.trace.events;
+  const { a, node } = run.trace.events;
   const [before, now] = [seq - 1, seq].map((at) => run.configurations.of(node[seq], at));
   if (a[seq] < a[before.seq] && !now.equals(before))
     return [`${who} goes back to an earlier configuration.`, 'It no longer has the later one.'];
-  if (a[seq] === 0 || run.configurations.inEntry(a[seq], term[seq]) !== now) return undefined;
+  if (a[seq] === 0 || run.configurations.inEntry(seq) !== now) return undefined;
   if (now.isJoint)
     return [`${who} starts to change the voters to ${nodeList(now.newVoters)}.`,
       'In this joint phase, decisions need a majority of the old voters and of the new ones.'];
@@ -65,6 +65,9 @@ function differenceWords(before: Configuration, now: Configuration, leader: numb
 // Leaves out changes that only concern learners.
 function committedWords(run: Run, seq: Seq): Words | undefined {
   const [before, now] = [seq - 1, seq].map((at) => run.configurations.committed(at));
+  if (run.kindName(seq - 1) === 'forced')
+    return [`A new cluster begins with the disk of ${nodeList(now.voters)}.`,
+      'What only the other servers had is lost.'];
   if (now.sets.join('|') === before.sets.join('|')) return undefined;
   if (now.isJoint)
     return ['The joint configuration is committed.', 'The old voters may no longer decide alone.'];

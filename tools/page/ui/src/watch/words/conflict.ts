@@ -72,6 +72,6 @@ function partiesOf(run: Run, { entries: [entry], event, servers }: Finding): num
   const parties = servers.map(addressOf);
   if (run.kindName(event) === 'result')
     return [...parties.slice(0, 1), run.trace.events.node[event], ...parties.slice(1)];
-  const write = entry && run.operations.of(run.logs.operationIn(entry.index, entry.term));
+  const write = entry && run.operations.of(run.logs.operationIn(entry.index, entry.term, event));
   return write ? [...parties, write.client] : parties;
 }

@@ -100,7 +100,8 @@ const requestPhrases = new Map([
   ['transfer', '% should take over as leader'], ['add', '% should join the cluster'],
   ['add_learner', '% should join the cluster as learner'], ['promote', '% should get a vote'],
   ['remove', '% should leave the cluster'], ['members', 'The voters should change to %'],
-  ['snapshot', '% should take a snapshot'],
+  ['snapshot', '% should take a snapshot'], ['force_cluster', '% should begin a new cluster'],
+  ['upgrade', '% is upgraded'], ['downgrade', '% is downgraded'],
 ]);
 
 // Describes requests of one kind.
