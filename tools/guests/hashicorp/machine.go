@@ -53,9 +53,7 @@ func (m *machine) fitsEntry(index uint64, members raft.Configuration) bool {
 func (m *machine) apply(entry *raft.Log) {
 	m.applied = entry.Index
 	if entry.Type == raft.LogCommand {
-		hasExtension := slices.Equal(entry.Extensions, []byte{extension})
-		m.server.requireAlways(hasExtension == m.server.proposesDirectly(),
-			"a command has wrong Extensions")
+		m.server.requireAlways(wereProposed(entry.Extensions), "a command has wrong Extensions")
 		m.server.Apply(entry.Index, entry.Data)
 	}
 }

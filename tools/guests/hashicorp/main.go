@@ -71,6 +71,7 @@ func start(n *sim.Node) *server {
 	mixesVersions = n.MixesVersions
 	faults := &storeErrors{}
 	s := &server{Node: n, traffic: newTraffic()}
+	s.noteProposer()
 	s.transport = newTransport(s)
 	s.stable = newStableStore(n, faults)
 	s.snapshots = newSnapshotStore(n, faults)

@@ -26,6 +26,9 @@ func encodeRequest(slot place, request any) []byte {
 
 func decodeRequest(message ww.Message) (rpc raft.RPC, slot place, err error) {
 	rpc.Command = newRequest(message.Kind)
+	if rpc.Command == nil { // a later version has sent a pre-vote to one before 1.7
+		return rpc, slot, errors.New("unknown kind of request")
+	}
 	rest, err := decode(message.Data, rpc.Command)
 	if err != nil {
 		return rpc, slot, err

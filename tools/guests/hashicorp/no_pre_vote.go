@@ -15,5 +15,5 @@ const preVote = ww.NeverPreVote
 
 func configurePreVote(*raft.Config, *sim.Node) {}
 
-func newPreVote() any                { panic("this version sends no pre-votes") }
+func newPreVote() any                { return nil }
 func describePreVote(any) ww.Message { panic("this version answers no pre-votes") }

@@ -29,9 +29,6 @@ func (s *server) Propose(command []byte) (isRefused bool) {
 		err == raft.ErrEnqueueTimeout || isStoreError(err)
 }
 
-// extension is the only byte of each command's Log.Extensions, with the option `proposals direct`.
-const extension = 'x'
-
 func (s *server) proposesDirectly() bool { return s.Options["proposals"] == "direct" }
 
 func (s *server) beginApply(command []byte) raft.ApplyFuture {
