@@ -97,6 +97,9 @@ std::optional<UnmetLine> first_unknown_setting(const Scenario& scenario, const G
     for (const Step& step : scenario.steps) {
         const ServerSettings* settings = new_settings_in(step);
         if (settings == nullptr) continue;
+        // `upgrade n1 with pre-vote on` needs pre-vote only in the new version.
+        const auto kind = std::get<Administration>(step.action).kind;
+        if (guest.is_mixed() && kind == Administration::Kind::upgrade) continue;
         RaftSettings values = settings->raft;
         for (const SettingRow& row : setting_table::of_raft(values)) {
             const std::optional<Feature> need = feature_for(row);
@@ -210,9 +213,10 @@ kv::ConsensusFactory GuestRaft::factory() {
 
 std::string GuestRaft::obstacle(const Scenario& scenario) const {
     if (const GuestRaft& mixed = as_in(scenario); &mixed != this) {
+        if (const auto line = first_unknown_setting(scenario, *this)) return to_text(*line);
         std::string reason = mixed.common_->problem_with_options(scenario);
         if (reason.empty()) reason = mixed.obstacle(scenario);
-        return reason.empty() ? "" : "with both versions, " + reason;
+        return reason.empty() ? "" : "with the old or the new version, " + reason;
     }
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))

@@ -31,6 +31,7 @@ constexpr auto ingredient_rows = [] {
     return std::to_array<IngredientRow>({
         {"downgrade", feature, "a downgrade"},
         {"upgrade", feature, "an upgrade", "downgrade"},
+        {"old_version", feature, "the old version", "upgrade"},
         {"other_settings", feature, "a restart with other settings"},
         {"joint", feature, "a joint configuration"},
         {"members", feature, "a change of members", "joint"},

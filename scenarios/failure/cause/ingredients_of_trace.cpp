@@ -50,6 +50,8 @@ class IngredientReader {
         if (record.kind == file_lost) note("lost_file_change");
         if (record.kind == file_damaged) note("rotten_file");
         if (record.kind == boot && ++servers_[record.node].starts > 1) note("restart");
+        if (record.kind == boot && kv::version_in(trace_.details_of(record.seq)) == "old")
+            note("old_version");
         if (record.kind == crash && std::exchange(servers_[record.node].unsynced_write, 0) != 0)
             note("crash_during_save");
         if (record.kind != fault_on) return;

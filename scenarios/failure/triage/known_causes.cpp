@@ -28,7 +28,8 @@ void KnownCauses::add(const KeptFailure& kept, const FailureCause& cause) {
 // Returns the kept failure whose cause this failure has, or null. The most specific cause is tried
 // first. A cause no longer covers random runs while they fail far more often than when it was
 // saved, because a new bug may look just like a known one.
-const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::string& scenario) {
+const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::string& scenario,
+                                         const std::function<bool()>& is_of_upgrade) {
     // A rerun of a saved failure belongs to that failure first. Otherwise, a known failure with a
     // similar cause could hide a regression.
     for (const StillFailing& example : still_failing_)
@@ -37,6 +38,7 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
     // add() keeps the causes with the most ingredients first.
     for (StillFailing& example : still_failing_) {
         if (!has_cause(failed.pattern, example.cause)) continue;
+        if (!example.cause.needs.contains("upgrade") && is_of_upgrade && is_of_upgrade()) continue;
         // Only runs of random scenarios count toward a cause's rate.
         if (!failed.is_drawn) return example.kept;
         if (has_risen(example.cause.rate, {example.random_runs + 1, random_runs_}, rise_of_known))

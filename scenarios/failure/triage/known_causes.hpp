@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -18,8 +19,10 @@ class KnownCauses {
     void count_random_run() { ++random_runs_; }
 
     // Returns the kept failure that covers this one, or null, and counts it. `scenario` is the name
-    // of the run's scenario, which for the rerun of a kept failure is its folder.
-    const KeptFailure* owner_of(const FailedRun& failed, const std::string& scenario);
+    // of the run's scenario, which for the rerun of a kept failure is its folder. A bug of one
+    // version covers no failure for which `is_of_upgrade` returns true.
+    const KeptFailure* owner_of(const FailedRun& failed, const std::string& scenario,
+                                const std::function<bool()>& is_of_upgrade = {});
 
     // Returns a sentence on how a new failure differs from a saved one that began with the same ID.
     // Returns an empty string if there is none.

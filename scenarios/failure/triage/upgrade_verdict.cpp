@@ -23,14 +23,14 @@ constexpr auto owner_rows = [] {
     return std::to_array<OwnerRow>({
         {undecided, "undecided", "Too few runs repeat it to tell whether it needs both versions."},
         {upgrade, "upgrade", "This is a failure of the upgrade: neither version shows it alone."},
-        {old_version, "old_version", "It needs no upgrade."},
-        {new_version, "new_version", "It needs no upgrade."},
+        {old_version, "old_version", "It needs no upgrade, because the old version has it alone."},
+        {new_version, "new_version", "It needs no upgrade, because the new version has it alone."},
+        {both_versions, "both_versions", "It needs no upgrade."},
     });
 }();
 
 // The comparison of the mixed cluster with one version.
 struct VersionAlone {
-    UpgradeVerdict::Owner owner;
     const char* name;
     Suspect failure;
     VersionComparison comparison;
@@ -44,19 +44,17 @@ struct VersionAlone {
 UpgradeVerdict judge_upgrade(const Suspect& failure, const UpgradeRuns& runs,
                              std::uint64_t budget) {
     using enum UpgradeVerdict::Owner;
-    VersionAlone older{
-        old_version, "the old version alone", failure, {runs.mixed, runs.only_old, budget}};
-    VersionAlone newer{
-        new_version, "the new version alone", failure, {runs.mixed, runs.only_new, budget}};
-    // The original seed settles most cases, so both versions try it before any other.
+    VersionAlone older{"the old version alone", failure, {runs.mixed, runs.only_old, budget}};
+    VersionAlone newer{"the new version alone", failure, {runs.mixed, runs.only_new, budget}};
     for (VersionAlone* version : {&older, &newer}) {
         version->comparison.add({&version->failure});
-        if (version->has_failure()) return {version->owner, version->evidence()};
+        if (!version->has_failure()) version->comparison.decide_rest();
     }
-    for (VersionAlone* version : {&older, &newer}) {
-        version->comparison.decide_rest();
-        if (version->has_failure()) return {version->owner, version->evidence()};
-    }
+    if (older.has_failure() && newer.has_failure())
+        return {both_versions, "Each version has it alone."};
+    // The evidence says how sure it is that the other version lacks the failure.
+    if (older.has_failure()) return {old_version, newer.evidence()};
+    if (newer.has_failure()) return {new_version, older.evidence()};
     for (const VersionAlone* version : {&older, &newer})
         if (version->failure.attribution != Attribution::is_new)
             return {undecided, version->evidence()};

@@ -16,7 +16,7 @@
 namespace whitewater::scenarios {
 
 struct UpgradeVerdict {
-    enum class Owner : std::uint8_t { undecided, upgrade, old_version, new_version };
+    enum class Owner : std::uint8_t { undecided, upgrade, old_version, new_version, both_versions };
     Owner owner{};
     std::string evidence{};
 

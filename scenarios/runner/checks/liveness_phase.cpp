@@ -131,6 +131,8 @@ NodeSet with_majorities(NodeSet core, NodeSet gone, const kv::Cluster& cluster, 
 }  // namespace
 
 raft::Facts facts_of_stall(const kv::Cluster& cluster) {
+    // These facts explain why no majority forms, and the survivor of a forced cluster needs none.
+    if (cluster.is_being_forced()) return {};
     const bool has_no_leader = cluster.leader_count() == 0;
     return {
         {raft::FindingFact::majority_lost_disks, has_no_leader && !void_reason(cluster).empty()},

@@ -16,6 +16,7 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0  # a kept failure may upgrade from an old commit
       - if: hashFiles('go.mod') != ''
         uses: actions/setup-go@v7
         with:

@@ -216,11 +216,17 @@ void Pipeline::add_report(const std::string& folder) {
     const SimulationOptions options = outlasting_interrupts(example.options);
     line_.clear();
     WorkerFolderWriter writer(options, line_);
-    if (const auto verdict = upgrades_.verdict_on(example.failure))
+    if (const auto verdict = verdict_on_upgrade(example.failure))
         writer.write(FailureFolder(folder).file(failure_files::upgrade), to_json(*verdict));
     writer.add_report(FailureFolder(folder), example.scenario, result);
     note_recording_error(writer);
     if (options_.page) options_.page->forget(folder);
+}
+
+std::optional<scenarios::UpgradeVerdict> Pipeline::verdict_on_upgrade(const FailedRun& failed) {
+    std::optional<scenarios::UpgradeVerdict> verdict = upgrades_.verdict_on(failed);
+    if (verdict) summary_.add_verdict(failed, *verdict);
+    return verdict;
 }
 
 void Pipeline::add_reports() {

@@ -46,6 +46,8 @@ class Pipeline final : public RunCounter {
     Summary& summary() { return summary_; }
     ProgressLine& line() { return line_; }
     UpgradeTriage& upgrades() { return upgrades_; }
+    // Compares a counted failure with each version alone, and tells the summary.
+    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(const scenarios::FailedRun& failed);
 
     // Calls label_failures() and admit(). `test` has its triage between the two.
     void count(RunRecord record) override;

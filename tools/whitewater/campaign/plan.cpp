@@ -111,7 +111,7 @@ std::string difference(const Plan& a, const Plan& b) {
         return fmt::format("another version of Whitewater ({}, not {})", maker_of(b), maker_of(a));
     if (a.terms != b.terms && !a.raft.empty() && !b.raft.empty())
         return fmt::format("other options ({}, not {})", flags_of(b), flags_of(a));
-    if (a.raft != b.raft) return "another Raft";
+    if (a.raft != b.raft) return b.raft.empty() ? "another Raft" : "another Raft, " + b.raft;
     if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
     if (a.seeds != b.seeds) return "other seeds";
     if (a.shard.count != b.shard.count) return "another number of shards";

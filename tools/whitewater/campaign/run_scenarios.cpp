@@ -222,7 +222,8 @@ class Runner final : RunSource {
             if (const FailureFolder folder(failed.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(failure_files::report));
         }
-        if (options_.json) print_json(result);
+        const auto upgrade = has_new_id ? verdict_on_upgrade(record) : std::nullopt;
+        if (options_.json) print_json(result, upgrade);
         if (!first_expected_ && tally().exemptions.contains(scenarios::expected_violation)) {
             first_expected_ = result;
             write_files(result, RunFiles::Rank::shows_the_bug);
@@ -233,7 +234,7 @@ class Runner final : RunSource {
         progress_.clear();
         if (!prints_runs()) return;
         print_failure(result);
-        print_verdict_on_upgrade(record);
+        if (upgrade) print_wrapped("  " + to_text(*upgrade) + "\n");
         flush_output();  // before the next messages on standard error
     }
 
@@ -251,12 +252,11 @@ class Runner final : RunSource {
             failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
     }
 
-    void print_verdict_on_upgrade(RunRecord record) {
-        if (record.failures.empty()) return;
+    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(RunRecord record) {
+        if (record.failures.empty()) return std::nullopt;
         flush_output();  // the comparison may take a while
         pipeline_.label_failures(record);
-        if (const auto verdict = pipeline_.upgrades().verdict_on(record.failures.front()))
-            print_wrapped("  " + to_text(*verdict) + "\n");
+        return pipeline_.verdict_on_upgrade(record.failures.front());
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
@@ -278,7 +278,8 @@ class Runner final : RunSource {
 
     // Prints the run as a line of JSON. Of many runs, --explain covers only those that didn't pass.
     // Each line must be a run, so the scenarios that were left out are a field of the first line.
-    void print_json(const RunResult& result) {
+    void print_json(const RunResult& result,
+                    const std::optional<scenarios::UpgradeVerdict>& upgrade = {}) {
         const bool should_explain = options_.explain && result.verdict != Verdict::interrupted &&
                                     (result.verdict != Verdict::passed || !has_many_runs());
         kv::Explanation explanation;
@@ -289,10 +290,12 @@ class Runner final : RunSource {
                                          should_explain ? &explanation : nullptr);
         progress_.clear();
         const bool is_first_line = !std::exchange(has_printed_json_, true);
-        if (!is_first_line || plan_.left_out.empty()) return print_json_lines(line);
-        Json first = scenarios::parse_json(line);
-        first["not_applicable"] = exemptions_json(plan_.left_out);
-        print_json_lines(json_line(first));
+        const bool lists_left_out = is_first_line && !plan_.left_out.empty();
+        if (!lists_left_out && !upgrade) return print_json_lines(line);
+        Json json = scenarios::parse_json(line);
+        if (lists_left_out) json["not_applicable"] = exemptions_json(plan_.left_out);
+        if (upgrade) json["belongs_to"] = name_of(upgrade->owner);
+        print_json_lines(json_line(json));
     }
 
     // Prints the conclusion of the current scenario, after its `last` run. Several runs get a line

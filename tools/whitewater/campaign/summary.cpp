@@ -60,6 +60,12 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     failed_runs_.add(failed);
 }
 
+void Summary::add_verdict(const scenarios::FailedRun& failed,
+                          const scenarios::UpgradeVerdict& verdict) {
+    const auto problem = failed_.find({failed.run.scenario, failed.finding.id});
+    if (problem != failed_.end()) problem->second.upgrades[failed.run.seed] = verdict;
+}
+
 // Adds the run's wasted work to each budget, and remembers the worst run. The earlier run wins a
 // tie, so the order in which `merge` adds runs doesn't matter.
 void Summary::add_costs(const RunRecord& record) {

@@ -24,6 +24,7 @@ struct CampaignProblem {
     std::uint64_t runs = 0;       // the runs that have it; 0 if only all runs together show it
     std::uint64_t seed = 0;       // of the first run
     std::set<std::string> ids{};  // of all findings that belong to it
+    std::map<std::uint64_t, scenarios::UpgradeVerdict> upgrades{};  // by the seed that was compared
 };
 
 class Summary {
@@ -34,6 +35,8 @@ class Summary {
     // Counts a run, and lists each of its failures.
     void add(const RunRecord& record);
     void add_failure(const scenarios::FailedRun& failed);
+    // Notes whether a listed failure needs both versions.
+    void add_verdict(const scenarios::FailedRun& failed, const scenarios::UpgradeVerdict& verdict);
     std::vector<Diagnostic> add_times_of(const CampaignFolder& folder) {
         return folder.add_times_to(times_);
     }

@@ -102,6 +102,8 @@ ListedFailure Summary::listed(const CampaignProblem& problem) const {
         failure.first_run = run_name({problem.seed, *problem.scenario});
     else if (problem.scenario)
         failure.finding.sentence.insert(0, plan_.name_of_scenario(*problem.scenario) + ": ");
+    if (problem.upgrades.contains(problem.seed))
+        failure.upgrade = problem.upgrades.at(problem.seed);
     if (!problem.command_and_folder.empty()) failure.command = problem.command_and_folder.front();
     if (problem.command_and_folder.size() > 1) {
         failure.folder = problem.command_and_folder.back();

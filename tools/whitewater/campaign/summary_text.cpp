@@ -90,7 +90,10 @@ std::string Summary::line_of(const CampaignProblem& problem) const {
                             run_name({problem.seed, *problem.scenario}));
     else if (problem.scenario)
         what += " in " + plan_.name_of_scenario(*problem.scenario);
-    return indented({what + ": " + problem.finding.sentence});
+    std::vector<std::string> lines = {what + ": " + problem.finding.sentence};
+    for (const auto& [seed, verdict] : problem.upgrades)
+        lines.push_back(fmt::format("seed {}: {}", seed, to_text(verdict)));
+    return indented(lines);
 }
 
 // Returns a line for each warning that all runs of a scenario had. A warning about the adapter

@@ -165,7 +165,10 @@ void ChangeSummary::add_effects(Digest& digest) const {
         add_scenario_file(suspect.run, entry);
         // Pre-votes keep most runs of one scenario away from an old race, but don't remove it.
         if (triage_.has_failure_like(finding.id))
-            entry.notes.emplace_back("The change still fails like this in other runs.");
+            entry.notes.emplace_back(
+                plan_.options.upgrade_from.empty()
+                    ? "The change still fails like this in other runs."
+                    : "Runs that also have the old version still fail like this.");
         digest.failures.push_back(std::move(entry));
     }
     if (const std::size_t fixes = triage_.effects().fixes().size(); fixes > 0)

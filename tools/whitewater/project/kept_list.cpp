@@ -33,14 +33,15 @@ void KeptList::add(const KeptFailure& kept, const scenarios::KeptExample& exampl
 // Counts each of the run's failures for the kept failure with the same cause, if there is one. If
 // that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
 // because a bug that was kept as fixed is back.
-void KeptList::apply_to(RunRecord& record) {
+void KeptList::apply_to(RunRecord& record, UpgradeTriage& upgrades) {
     if (record.is_of_search) causes_.count_random_run();
     std::set<const KeptFailure*> owners;
     std::vector<FailedRun> still_failing;
     scenarios::RunResult& result = record.result;
     for (FailedRun& failed : record.failures) {
+        const auto is_of_upgrade = [&] { return upgrades.only_looks_known(failed); };
         const KeptFailure* owner =
-            causes_.owner_of(failed, plan_.name_of_scenario(failed.run.scenario));
+            causes_.owner_of(failed, plan_.name_of_scenario(failed.run.scenario), is_of_upgrade);
         if (owner != nullptr) {
             CoveredRuns& covered = covered_.at(owner);  // add() has put each owner there
             // Several failures of this run may have the same owner, but the run counts once.

@@ -9,6 +9,7 @@
 #include "scenarios/failure/project/retry.hpp"
 #include "scenarios/failure/triage/known_causes.hpp"
 #include "tools/whitewater/campaign/runs.hpp"
+#include "tools/whitewater/campaign/upgrade/upgrade_triage.hpp"
 #include "tools/whitewater/report/digest.hpp"
 
 namespace whitewater::tools {
@@ -26,7 +27,7 @@ class KeptList {
              const scenarios::RetryResult& trial);
 
     // Removes the failures that a [[known]] entry covers. The others still fail the run.
-    void apply_to(RunRecord& record);
+    void apply_to(RunRecord& record, UpgradeTriage& upgrades);
 
     // Returns a summary entry for each saved failure that is known, gone, or back.
     std::vector<ListedFailure> listed() const;

@@ -38,7 +38,7 @@ void TriageStage::count(RunRecord record) {
     pipeline_.label_failures(record);
     // run_for_triage() needs the known failures, too, so it comes before apply_to() removes them.
     const scenarios::RunOfChange run = run_for_triage(record);
-    kept_.apply_to(record);
+    kept_.apply_to(record, pipeline_.upgrades());
     if (triage_ == nullptr) return pipeline_.admit(std::move(record));  // there is no base
 
     triage_->add(run, record.failures);

@@ -1,6 +1,8 @@
 // Chooses the failed runs to compare, and repeats them in workers with each version alone.
 #include "tools/whitewater/campaign/upgrade/upgrade_triage.hpp"
 
+#include <algorithm>
+
 #include "scenarios/failure/triage/change_triage.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "tools/whitewater/campaign/base/trials.hpp"
@@ -13,6 +15,7 @@ using scenarios::UpgradeVerdict;
 namespace {
 
 constexpr std::size_t sampled_runs_of_a_kind = 4;
+constexpr std::ptrdiff_t compared_runs_of_a_known_kind = 16;
 // A brief comparison gets this fraction of the events that `test` has for all those with its base.
 constexpr std::uint64_t comparisons_in_a_budget = 8;
 
@@ -62,6 +65,16 @@ void UpgradeTriage::sample(const scenarios::RunList& runs) {
                 break;
         }
     }
+}
+
+bool UpgradeTriage::only_looks_known(const FailedRun& failed) {
+    if (!failed.pattern.ingredients.contains("upgrade")) return false;
+    const auto is_alike = [&](const auto& entry) {
+        return entry.first.second == failed.pattern.symptom;
+    };
+    if (std::count_if(verdicts_.begin(), verdicts_.end(), is_alike) < compared_runs_of_a_known_kind)
+        verdict_on(failed);
+    return blames_upgrade(failed);
 }
 
 bool UpgradeTriage::blames_upgrade(const FailedRun& failed) const {

@@ -30,6 +30,10 @@ class UpgradeTriage {
     // upgrade may both cause stale reads, and the old bug must not stand for both.
     void sample(const scenarios::RunList& runs);
 
+    // Returns true if a failure with the symptom of a known bug belongs to the upgrade. Known bugs
+    // can be frequent, so it compares only the first runs with each symptom.
+    bool only_looks_known(const scenarios::FailedRun& failed);
+
     // Returns true if the failure is known to belong to the upgrade. It starts no run.
     bool blames_upgrade(const scenarios::FailedRun& failed) const;
 
