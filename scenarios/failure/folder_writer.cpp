@@ -8,8 +8,8 @@
 #include <sstream>
 
 #include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/report/upgrade_verdict.hpp"
 #include "scenarios/failure/saved_json.hpp"
-#include "scenarios/failure/triage/upgrade_verdict.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/judge/trace_judgement.hpp"

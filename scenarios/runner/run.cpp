@@ -26,6 +26,7 @@
 #include "scenarios/runner/observers/history.hpp"
 #include "scenarios/runner/observers/own_files.hpp"
 #include "scenarios/runner/observers/state_differences.hpp"
+#include "scenarios/runner/observers/trace_header.hpp"
 #include "scenarios/runner/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
@@ -451,16 +452,7 @@ RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options)
         mixed.guest = &options.guest->as_in(scenario);
         return run_to_first_stop(scenario, mixed);
     }
-    if (options.trace != nullptr) {
-        options.trace->schema = kv::trace_schema();
-        options.trace->raft = options.raft;
-        options.trace->raft_flags = options.raft_flags;
-        options.trace->known = {options.known.begin(), options.known.end()};
-        options.trace->fail_on = options.fail_on ? name_of(*options.fail_on) : "";
-        options.trace->seed = options.seed;
-        options.trace->scenario_file = scenario.source.file;
-        options.trace->scenario = print(scenario);
-    }
+    if (options.trace != nullptr) write_header(scenario, options, *options.trace);
     activity() = {.seed = options.seed, .is_simulating = true};
     RunResult result = Run(scenario, options).run();
     activity().is_simulating = false;

@@ -169,7 +169,8 @@ TEST(Vocabulary, ReservesTheWordsOfTheLanguageButNoOrdinaryNames) {
     for (const std::string_view word : step_words())
         EXPECT_EQ(is_reserved(word), word != "elect" && word != "repeat" && word != "damage" &&
                                          word != "backup" && word != "restore" && word != "apply" &&
-                                         word != "kill" && word != "do" && word != "force")
+                                         word != "kill" && word != "do" && word != "force" &&
+                                         word != "upgrade" && word != "downgrade")
             << word;
     for (const std::string_view word : {"leader", "among", "within", "tearing", "append_entries",
                                         "candidate", "brutal", "any", "via", "refused", "rots"}) {

@@ -11,7 +11,7 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/failure/triage/upgrade_verdict.hpp"
+#include "scenarios/failure/report/upgrade_verdict.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/support/words.hpp"
 

@@ -17,7 +17,8 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "persist-reports", values: &["each", "last"] },
     // Whether the store reads committed entries in the background (`on_entries_fetched`). With
     // `queued`, such a read also waits while the state machine is slow.
-    Switch { name: "async-fetch", values: version::FETCHES },
+    #[cfg(not(feature = "raft06"))]
+    Switch { name: "async-fetch", values: &["off", "on", "queued"] },
     // Whether a follower passes commands on to its leader.
     Switch { name: "forwarding", values: &["off", "on"] },
     // Whether the transport notices losses, and reports unreachable servers and failed snapshots.

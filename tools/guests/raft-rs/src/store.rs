@@ -4,13 +4,19 @@ use std::cell::RefCell;
 use std::time::{Duration, Instant};
 
 use protobuf::{Message as _, ProtobufEnum};
+#[cfg(not(feature = "raft06"))]
+use raft::GetEntriesContext;
 use raft::StorageError;
 use raft::prelude::*;
 use whitewater::Start;
 use whitewater::disk::{self, EntryKind, Save};
 
 use crate::configuration;
-use crate::version::GetEntriesContext;
+
+/// 0.6.0 can't read entries in the background.
+const CAN_FETCH: bool = !cfg!(feature = "raft06");
+#[cfg(feature = "raft06")]
+type GetEntriesContext = ();
 
 /// The key for the commit index. A restarted server finds its members by applying entries.
 const COMMIT: &str = "commit";
@@ -45,8 +51,8 @@ impl Store {
                 .map_or_else(|| configuration::initial(&start.members), members_in),
             members_index: 0,
             keep: start.keep,
-            fetches_later: start.option("async-fetch") != "off",
-            queues_fetches: start.option("async-fetch") == "queued",
+            fetches_later: CAN_FETCH && start.option("async-fetch") != "off",
+            queues_fetches: CAN_FETCH && start.option("async-fetch") == "queued",
             fetches: RefCell::default(),
         }
     }

@@ -9,15 +9,6 @@ use crate::store::Store;
 /// Whether the library has `disable_proposal_forwarding`.
 pub const CAN_DISABLE_FORWARDING: bool = cfg!(feature = "unreleased");
 
-/// The values of the option `async-fetch`. 0.6.0 can't read entries in the background.
-pub const FETCHES: &[&str] =
-    if cfg!(feature = "raft06") { &["off"] } else { &["off", "on", "queued"] };
-
-#[cfg(not(feature = "raft06"))]
-pub use raft::GetEntriesContext;
-#[cfg(feature = "raft06")]
-pub type GetEntriesContext = ();
-
 pub const OPTIONS: &[Switch] = &[
     // The number of committed entries that a leader may apply before its own disk has them.
     #[cfg(feature = "apply-unpersisted")]

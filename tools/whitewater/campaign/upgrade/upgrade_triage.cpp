@@ -6,6 +6,7 @@
 #include "scenarios/failure/triage/change_triage.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "tools/whitewater/campaign/base/trials.hpp"
+#include "tools/whitewater/campaign/upgrade/versions_alone.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/triage/upgrade_verdict.hpp"
+#include "scenarios/failure/report/upgrade_verdict.hpp"
 #include "tools/whitewater/campaign/stages/run_source.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

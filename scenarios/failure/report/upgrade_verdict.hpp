@@ -1,9 +1,4 @@
-// Decides whether a failure belongs to an upgrade, which it does if neither version shows it alone.
-//
-// To run a version alone, all servers get it, so that `upgrade n1` is only a restart. It means
-// little that such a run passes, because another timing moves a rare bug to another seed. So the
-// mixed cluster is compared with each version as a change is with its base; suspect.hpp has the
-// rule.
+// The verdict on a failure of a cluster with two versions: its sentences, and its file.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +6,6 @@
 #include <string>
 
 #include "scenarios/failure/files.hpp"
-#include "scenarios/failure/triage/version.hpp"
 
 namespace whitewater::scenarios {
 
@@ -22,16 +16,6 @@ struct UpgradeVerdict {
 
     bool blames_upgrade() const { return owner == Owner::upgrade; }
 };
-
-// The three ways to run a scenario that has upgrades.
-struct UpgradeRuns {
-    RaftVersion& mixed;
-    RaftVersion& only_old;
-    RaftVersion& only_new;
-};
-
-// Repeats the failure's run in those ways. Each of the two comparisons gets about `budget` events.
-UpgradeVerdict judge_upgrade(const Suspect& failure, const UpgradeRuns& runs, std::uint64_t budget);
 
 // Returns the word for programs, such as "old_version".
 const char* name_of(UpgradeVerdict::Owner owner);

@@ -1,0 +1,11 @@
+// Notes in a trace what is needed to read it, and to repeat its run.
+#pragma once
+
+#include "scenarios/runner/run.hpp"
+#include "sim/trace.hpp"
+
+namespace whitewater::scenarios {
+
+void write_header(const Scenario& scenario, const RunOptions& options, sim::Trace& trace);
+
+}  // namespace whitewater::scenarios
