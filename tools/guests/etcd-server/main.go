@@ -135,6 +135,12 @@ func (s *server) Shutdown() {
 	s.isServing = false
 	s.endCalls()
 	s.calls.Wait()
+	select {
+	case <-s.etcd.Server.ReadyNotify():
+	default:
+		// Close would wait for a quorum. The example of package embed stops such a server first.
+		s.etcd.Server.Stop()
+	}
 	s.etcd.Close()
 }
 
