@@ -17,7 +17,7 @@ using raft::guest::Option;
 
 namespace {
 
-static_assert(sizeof(ww_raft) - offsetof(ww_raft, save_errors_option) <= sizeof(void*),
+static_assert(sizeof(ww_raft) - offsetof(ww_raft, save_errors_option) <= alignof(ww_raft),
               "say in this file what the new field of ww_raft means for two versions");
 
 // The flags that change how clients and checks treat the whole cluster.
