@@ -96,7 +96,7 @@ test('a forged trace may name any index', { timeout: 60_000 }, async () => {
   const made = new Run(trace);
   const landmarks = new Landmarks(made);
   assert.deepEqual(landmarks.lists.commit, [made.kinds.of('commit')[0]]);
-  assert.equal(landmarks.firstCommit(forged), landmarks.lists.commit[0]);
+  assert.equal(landmarks.firstCommit(forged, 1), landmarks.lists.commit[0]);
   for (let seq = 1; seq <= made.last; seq += 7) {
     eventText(made, seq);
     for (const node of made.servers) made.entry(node, made.server(node, seq).last, seq);

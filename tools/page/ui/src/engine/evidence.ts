@@ -85,7 +85,7 @@ export function goneAt(run: Run, node: number, index: number, seq: Seq): Seq {
 // Returns the event at which the proposed entry was first committed, or 0.
 export function commitOf(run: Run, landmarks: Landmarks, proposed: Seq): Seq {
   const { a, node, term } = run.trace.events;
-  const commit = landmarks.firstCommit(a[proposed]);
+  const commit = landmarks.firstCommit(a[proposed], proposed);
   const entry = commit === 0 ? undefined : run.entry(node[commit], a[proposed], commit);
   return entry?.term === term[proposed] ? commit : 0;
 }

@@ -13,10 +13,10 @@ export class Landmarks {
     election: [], commit: [], violation: [], fault: [], truncation: [], loss: [], operation: [],
     crash: [], step: [], important: [],
   };
-  // The commit index that each event in lists.commit was the first to reach.
-  private readonly reached: number[] = [];
+  // By cluster: its events in lists.commit, and the commit index that each was the first to reach.
+  private readonly commits: { seqs: Seq[]; reached: number[] }[] = [];
 
-  constructor(run: Run) {
+  constructor(private readonly run: Run) {
     const { events } = run.trace;
     const kinds: Record<string, Landmark> = {
       violation: 'violation', fault_on: 'fault', fault_off: 'fault', truncate: 'truncation',
@@ -35,14 +35,22 @@ export class Landmarks {
   }
 
   private commit(seq: Seq, index: number): void {
-    if (index <= (this.reached.at(-1) ?? 0)) return;
+    const { seqs, reached } = this.commitsAround(seq);
+    if (index <= (reached.at(-1) ?? 0)) return;
     this.lists.commit.push(seq);
-    this.reached.push(index);
+    seqs.push(seq);
+    reached.push(index);
   }
 
-  // Returns the first event at which any server knew that the entry was committed, or 0.
-  firstCommit(index: number): Seq {
-    return this.lists.commit[countUpTo(this.reached, index - 1)] ?? 0;
+  private commitsAround(seq: Seq) {
+    return (this.commits[this.run.clusters.at(seq)] ??= { seqs: [], reached: [] });
+  }
+
+  // Returns the first event at which any server knew that the entry was committed, or 0. It looks
+  // only in the cluster of the event `now`.
+  firstCommit(index: number, now: Seq): Seq {
+    const { seqs, reached } = this.commitsAround(now);
+    return seqs[countUpTo(reached, index - 1)] ?? 0;
   }
 }
 

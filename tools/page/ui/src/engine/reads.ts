@@ -68,7 +68,7 @@ function missedWrites(
     if (index <= a[seq] || index > applied) continue;
     const write = run.operations.of(op[proposed]);
     if (write?.key !== key || write.verb === 'get' || missed.has(write.op)) continue;
-    const commit = landmarks.firstCommit(index);
+    const commit = landmarks.firstCommit(index, seq);
     const isApplied = run.logs.entry(ahead, index, seq)?.op === write.op;
     if (isApplied && commit < seq) missed.set(write.op, { index, op: write.op, commit });
   }

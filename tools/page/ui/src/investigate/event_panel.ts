@@ -102,7 +102,7 @@ function evidence(model: Model, seq: Seq): Node[] {
     ];
   if (kind === 'result' || kind === 'invoke') return fates(model, events.op[seq]);
   if (['proposed', 'append', 'apply'].includes(kind)) return duplicates(model, seq);
-  if (kind === 'commit' && landmarks.firstCommit(events.a[seq]) === seq) {
+  if (kind === 'commit' && landmarks.firstCommit(events.a[seq], seq) === seq) {
     const entry = run.entry(events.node[seq], events.a[seq], seq);
     if (entry) return holders(model, seq, [entry.index, entry.term], 'when it was committed');
   }
@@ -133,7 +133,7 @@ function voterNote({ voters }: Configuration, node: number): string {
 
 // Returns the configuration in which the entry was committed, or the current one if it wasn't yet.
 function decidingConfiguration({ landmarks, run }: Model, index: number, seq: Seq): Configuration {
-  const commit = landmarks.firstCommit(index);
+  const commit = landmarks.firstCommit(index, seq);
   return commit === 0 || commit > seq ? run.configurations.current(seq)
     : run.configurations.of(run.trace.events.node[commit], commit);
 }

@@ -31,6 +31,7 @@ export interface BarSize {
 // The positions between which a server believed that it led.
 interface Reign {
   node: number;
+  cluster: number;
   term: number;
   from: number;
   to: number;
@@ -57,7 +58,7 @@ export function reignsOf({ run, position }: Bar, end: number): Reign[] {
     if (ends.every((other) => other <= from)) ends = [];
     const lane = [...ends, from].findIndex((other) => other <= from);
     ends[lane] = to;
-    return { ...leadership, from, to, lane, ends };
+    return { ...leadership, cluster: run.clusters.at(leadership.from), from, to, lane, ends };
   });
 }
 
@@ -67,15 +68,16 @@ export function drawBar(pen: Pen, theme: Theme, bar: Bar, size: BarSize): [numbe
   const top = Math.round(size.height / 2) - 1;
   pen.rect(0, top, size.width, thickness, { fill: theme.lane, radius: thickness / 2 });
   const style = { color: theme.quiet, size: 10.5 };
-  const terms = new Set<number>();
+  const terms = new Set<string>();
   let free = size.height < 60 ? Infinity : 0; // where the next name may start
-  for (const { node, term, from, to, lane, ends } of reignsOf(bar, size.end)) {
+  for (const { node, cluster, term, from, to, lane, ends } of reignsOf(bar, size.end)) {
     const height = (thickness + 1) / ends.length;
     const x = xOf(from, size);
-    const fill = terms.has(term) ? theme.violation : termColor(theme, term);
+    const termOfCluster = `${cluster} ${term}`;
+    const fill = terms.has(termOfCluster) ? theme.violation : termColor(theme, term);
     pen.rect(x, top + lane * height, Math.max(1.5, xOf(to, size) - x), height - 1,
       { fill, stroke: theme.quiet, width: 0.6, radius: 2 });
-    terms.add(term);
+    terms.add(termOfCluster);
     if (x < free) continue;
     const words = `${nameOf(node)} leads`;
     free = x + pen.measure(words, style) + 10;
