@@ -56,9 +56,13 @@ func (s *server) transferToAnybody() error {
 func (s *server) transfer(call func() raft.Future) error {
 	term := *termOf(s.raft)
 	err := s.await("LeadershipTransfer", call)
-	s.require(err != nil || s.raft.State() != raft.Leader || *termOf(s.raft) != term,
-		"LeadershipTransfer has succeeded but the server still leads")
-	return err
+	if err != nil {
+		return err
+	}
+	// Shutdown ends the leader's loop, and with it the transfer, before it changes the state.
+	leads := s.raft.State() == raft.Leader && *termOf(s.raft) == term && !s.isStopping
+	s.require(!leads, "LeadershipTransfer has succeeded but the server still leads")
+	return nil
 }
 
 const changeOfMembers = "a change of members"
