@@ -11,8 +11,8 @@
 
 namespace whitewater::tools {
 
-// The contents of an adapter's library.json. tools/docs/formats.md describes the fields, and what a
-// builder must do.
+// The contents of an adapter's library.json. tools/guests/library.md describes the fields, and what
+// a builder must do.
 struct LibraryManifest {
     std::string name;               // as for --raft: "@etcd", or the path of a folder
     std::filesystem::path folder;   // of the adapter
