@@ -28,14 +28,6 @@ sim::WorldSettings complete(sim::WorldSettings world, std::uint64_t seed) {
     return world;
 }
 
-// Adds a server's version to its `boot`, which is the last event.
-void note_version(const raft::Settings& settings, sim::Recorder& recorder) {
-    sim::DetailList details;
-    details.add(settings.runs_old_version ? TraceDetail::old_version : TraceDetail::new_version,
-                true);
-    recorder.annotate(details.view());
-}
-
 }  // namespace
 
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings) {
@@ -85,6 +77,15 @@ Cluster::~Cluster() {
     is_ending_ = true;
 }
 
+// Remembers the version of a starting server, and adds it to its `boot`, which is the last event.
+void Cluster::note_version(const raft::Settings& start) {
+    with_old_version_.erase(start.self);
+    if (start.runs_old_version) with_old_version_.insert(start.self);
+    sim::DetailList details;
+    details.add(start.runs_old_version ? TraceDetail::old_version : TraceDetail::new_version, true);
+    world_.recorder().annotate(details.view());
+}
+
 void Cluster::add_server(NodeId id) {
     raft::Settings& raft = next_starts_[id] = settings_.raft;
     raft.self = id;
@@ -97,7 +98,7 @@ void Cluster::add_server(NodeId id) {
                                 .sector = settings_.world.disk.sector,
                                 .connections = connections_.get()};
     const auto program = [this, id, &raft, store](sim::Machine& machine) {
-        if (raft.mixes_versions) note_version(raft, world_.recorder());
+        if (raft.mixes_versions) note_version(raft);
         // No rule blames the server for what it has forgotten, but the properties still apply.
         if (forgetful_starts_ < world_.forgetful_starts().size()) {
             ++forgetful_starts_;

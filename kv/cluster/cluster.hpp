@@ -125,6 +125,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
 
     // -- Queries of conditions --------------------------------------------------------------------
     NodeSet servers() const { return servers_; }  // members or not, but no lost ones
+    NodeSet with_old_version() const { return with_old_version_; }  // at their latest start
     const Membership& membership() const { return membership_; }
     // Returns the latest committed configuration.
     const raft::Configuration& configuration() const {
@@ -220,6 +221,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void note_commit(raft::Index index);
     void members_changed();
     void report_replaced(NodeId node);
+    void note_version(const raft::Settings& start);
     void add_server(NodeId id);
     void add_client(NodeId id);
     void report_new_violations();
@@ -233,6 +235,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     Membership membership_;
     std::map<NodeId, raft::EntryId> joins_after_;  // of servers that replace others
     std::map<NodeId, raft::Settings> next_starts_;
+    NodeSet with_old_version_;
     std::map<NodeId, Lease> leases_;
     raft::EntryId last_proposal_;
     raft::Index last_acknowledged_;

@@ -320,6 +320,8 @@ std::string describe(const kv::Cluster& cluster) {
     }
     if (cluster.configuration() != raft::Configuration(cluster.servers()))
         text += "; members " + describe(cluster.configuration());
+    if (const NodeSet old = cluster.with_old_version() & cluster.up(); !old.is_empty())
+        text += "; the old version runs on " + list_of(old);
     return text;
 }
 
