@@ -105,7 +105,9 @@ std::optional<UnmetLine> first_unknown_setting(const Scenario& scenario, const G
             const std::optional<Feature> need = feature_for(row);
             if (!settings->written.contains(row.setting) || !need || guest.has(*need)) continue;
             const std::string reason(row_of(*need).if_lacking);
-            return UnmetLine{step.at, step.text, reason, "leave out that setting", need};
+            const char* instead = guest.is_mixed() ? "give that setting to 'upgrade' instead"
+                                                   : "leave out that setting";
+            return UnmetLine{step.at, step.text, reason, instead, need};
         }
     }
     return std::nullopt;

@@ -118,8 +118,9 @@ void CommonGround::share_options(const Adapter& new_version) {
     raft_.options = options_.data();
 }
 
-// An option that the old version lacks altogether is fine, and takes effect with the upgrade. The
-// choice of the store is an exception, because the new version must open the old one's disk.
+// The setup and `upgrade` may name an option that the old version lacks altogether, and it takes
+// effect with the upgrade. The choice of the store is an exception, because the new version must
+// open the old one's disk.
 std::string CommonGround::problem_with_options(const Scenario& scenario) const {
     const auto is_only_new = [this](const auto& option) {
         const bool is_store = raft_.files_option != nullptr && option.first == raft_.files_option;
@@ -127,9 +128,11 @@ std::string CommonGround::problem_with_options(const Scenario& scenario) const {
     };
     Scenario for_old = scenario;
     std::erase_if(for_old.setup.options, is_only_new);
-    for (Step& step : for_old.steps)
-        if (auto* request = std::get_if<Administration>(&step.action))
+    for (Step& step : for_old.steps) {
+        auto* request = std::get_if<Administration>(&step.action);
+        if (request != nullptr && request->kind == Administration::Kind::upgrade)
             std::erase_if(request->settings.options, is_only_new);
+    }
     const std::vector<Diagnostic> mistakes = option_mistakes(&old_version_, for_old);
     return mistakes.empty() ? "" : mistakes.front().message;
 }
