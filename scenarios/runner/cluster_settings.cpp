@@ -121,6 +121,11 @@ kv::OperationKind operation_kind(OperationKind kind) {
     return std::array{put, get, remove, append, cas}[static_cast<std::size_t>(kind)];
 }
 
+// Both lists have the same order, but the trace's begins with `other`.
+kv::RequestKind request_kind(Administration::Kind kind) {
+    return static_cast<kv::RequestKind>(static_cast<int>(kind) + 1);
+}
+
 std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     using enum MessageKind;
     if (kind == pre_vote) return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote)};

@@ -19,6 +19,7 @@ Duration longest_latency(const Setup& setup);
 Duration recovery_bound(const Setup& setup);
 
 kv::OperationKind operation_kind(OperationKind kind);
+kv::RequestKind request_kind(Administration::Kind kind);
 
 // Returns the values of raft::MessageKind that a word of the language stands for.
 std::vector<std::uint8_t> kinds_of(MessageKind kind);

@@ -95,6 +95,12 @@ std::vector<EmptyStep> StepRunner::empty_steps() const {
         const auto* load = std::get_if<Load>(&step.action);
         const bool is_load = load != nullptr;
         if (is_load && load->is_precaution) continue;
+        // A planned restart may only prepare a later start, as in `wipe`, `upgrade`, and `restart`.
+        if (std::holds_alternative<Administration>(step.action)) {
+            empty.push_back({fmt::format("'{}' started nothing", step.text), reason, step.at,
+                             "no_effect", step.text, true});
+            continue;
+        }
         empty.push_back(
             {fmt::format("'{}' {} nothing", step.text, is_load ? "achieved" : "checked"), reason,
              step.at, is_load ? "no_success" : "no_input", step.text});

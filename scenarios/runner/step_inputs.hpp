@@ -16,6 +16,7 @@ struct EmptyStep {
     Spot at;
     std::string variant{};  // of the finding's ID
     std::string step{};     // its text
+    bool is_idle = false;   // it gets only a warning, unless the run has --fail-idle
 };
 
 // Some steps succeed if they have no input: "never leader among n3" while n3 is down. This class

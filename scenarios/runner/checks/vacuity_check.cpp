@@ -48,7 +48,8 @@ VacuityCheck::VacuityCheck(const FaultCounts& faults,
                   "no_effect", idle.step},
                  is_warning ? Consequence::warning : Consequence::vacuous);
     }
-    for (const EmptyStep& empty : empty_steps) add(empty);
+    for (const EmptyStep& empty : empty_steps)
+        add_idle(empty, empty.is_idle ? Consequence::warning : Consequence::vacuous);
     for (const ChaosRun::ClauseRecord& clause : records_of(chaos_runs))
         if (clause.report.fired == 0 && !clause.is_precaution) add_idle_clause(clause);
 }

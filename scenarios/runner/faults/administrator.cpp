@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "scenarios/language/print/print.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {
@@ -60,7 +61,7 @@ NodeSet possible_successors(const kv::Cluster& cluster) {
 }
 
 sim::Seq announce(const Request& request, kv::Cluster& cluster) {
-    const auto kind = static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1);
+    const kv::RequestKind kind = request_kind(request.kind);
     cluster.requested(kv::wishes_of(kind, request.who, request.learners));
     return cluster.emitter().emit_request(
         print_request(request.kind, print_members(request.who, request.learners), request.lasting),

@@ -40,7 +40,7 @@ void StepRunner::begin_restart(const Administration& request, NodeSet servers, c
     if (request.changes_version() && !cluster_.settings().raft.mixes_versions)
         return fail(step, {step.at, fmt::format("'{}' needs a second version", step.text)});
     sim::World& world = cluster_.world();
-    const auto kind = static_cast<kv::RequestKind>(static_cast<int>(request.kind) + 1);
+    const kv::RequestKind kind = request_kind(request.kind);
     const sim::Seq event =
         cluster_.emitter().emit_request(print_restart(request, names_of(servers)), kind, servers);
     for (const NodeId id : servers) prepare_start(request, cluster_.next_start_of(id));
@@ -57,7 +57,10 @@ void StepRunner::end_restart(const Stopping& stopping) {
     sim::World& world = cluster_.world();
     const NodeSet gone = world.lost_disks().wiped | cluster_.departed();
     const NodeSet servers = (stopping.nodes & cluster_.servers()) - cluster_.up() - gone;
-    if (servers.is_empty()) return;
+    if (servers.is_empty())
+        return note_input(*stopping.step,
+                          "a server stays down if it has lost its disk, or has left the cluster");
+    note_input(*stopping.step, "");
     world.set_cause(stopping.restart);
     world.inject(sim::OnMachines{servers, Restart{}});
     world.set_cause(0);
