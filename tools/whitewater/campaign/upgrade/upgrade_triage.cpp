@@ -7,6 +7,7 @@
 #include "scenarios/language/step_queries.hpp"
 #include "tools/whitewater/campaign/base/trials.hpp"
 #include "tools/whitewater/campaign/upgrade/versions_alone.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
@@ -31,9 +32,10 @@ std::optional<UpgradeVerdict> UpgradeTriage::verdict_on(const FailedRun& failed)
 
     const SimulationOptions& options = original.options;
     const auto original_of = [&original](const RunId&) { return OriginalRun(original); };
-    const auto show_progress = [&] {
-        line_.show("trying each version alone: " + failed.finding.id);
-    };
+    const std::string progress = "trying each version alone: " + failed.finding.id;
+    const auto show_progress = [&] { line_.show(progress); };
+    // With a whole server, that can take minutes, and a log has no progress line.
+    if (effort_ == Effort::thorough && !ProgressLine::is_visible()) print_err("{}\n", progress);
     const auto trials_with = [&](Guest::Versions versions) {
         return Trials(options.guest->running(versions), original_of, options, show_progress);
     };
