@@ -133,3 +133,15 @@ test('a forced cluster has its own entries, state, and members', async () => {
   assert.deepEqual(values(2), [undefined, '1', undefined, 'aaa']);
   assert.deepEqual([1, run.last].map((seq) => run.configurations.of(1, seq).voters), [[1, 2, 3], [1]]);
 });
+
+test('each server has the version of its last start', async () => {
+  const [adapter, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `upgrade.${end}`));
+  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', adapter, 'tests/raft/guest/forced/raft.c'], { cwd: root });
+  writeFileSync(scenario, 'nodes 3\nelect n1\nupgrade n2\nc1 put x 1 -> ok\n');
+  execFileSync(whitewater, ['run', scenario, '--raft', adapter, '--upgrade-from', adapter, '--trace', trace], { stdio: 'pipe' });
+  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+  const upgrade = run.kinds.of('boot').at(-1);
+  assert.deepEqual([upgrade - 1, upgrade].map((seq) => run.version(2, seq)), ['old version', 'new version']);
+  assert.deepEqual([1, 2].map((node) => run.versionsBetween(node, 1, run.last)), ['old', 'old, new']);
+  assert.equal(run.versionsBetween(2, upgrade, run.last), 'new');
+});

@@ -153,6 +153,13 @@ export class Run {
     return this.details.flag(boot, 'new_version') ? 'new version' : '';
   }
 
+  // Returns the versions that the server runs between two events, such as "old" or "old, new".
+  versionsBetween(node: number, first: Seq, last: Seq): string {
+    const starts = [...this.boots(node)].filter((seq) => seq > first && seq <= last);
+    const words = [first, ...starts].map((seq) => this.version(node, seq).split(' ')[0]);
+    return [...new Set(words)].filter(Boolean).join(', ');
+  }
+
   role(node: number, seq: Seq): string {
     return this.names.word('role', this.value(node, 'role', seq)) ?? 'follower';
   }

@@ -49,7 +49,7 @@ export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layo
   return picture.hits;
 }
 
-function drawGutter({ pen, theme, layout, model }: Picture): void {
+function drawGutter({ pen, theme, layout, model, first, last }: Picture): void {
   const { run, view } = model;
   let free = -Infinity; // skip names that would overlap, if there are many lanes
   for (const lane of layout.lanes.values()) {
@@ -64,6 +64,8 @@ function drawGutter({ pen, theme, layout, model }: Picture): void {
       size: isServer ? 13 : height < 12 ? 9 : 11,
       weight: isServer ? 600 : 500,
     });
+    const versions = isServer && height > 28 && run.versionsBetween(address, first, last);
+    if (versions) pen.text(12, y + 15, versions, { color: theme.quiet, size: 9.5 });
   }
   if (layout.faultRows.length > 0)
     pen.text(12, layout.faultRows[0], 'faults', { color: theme.quiet, size: 10.5 });
