@@ -62,7 +62,7 @@ func (j *job) explainVersion(err error) error {
 		return j.explainDownload(err)
 	}
 	return j.explain(cause, err,
-		fmt.Sprintf("Pass --raft-version a commit or a release, such as %s. "+
+		fmt.Sprintf("Name a commit or a release, such as %s. "+
 			"`go list -m -versions %s` lists them.", j.manifest.Version, j.manifest.Library))
 }
 
