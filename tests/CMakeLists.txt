@@ -125,7 +125,8 @@ endforeach()
 
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
-    library coverage defaults project files sockets store store_mistakes forced server)
+    library coverage defaults project files sockets store store_mistakes forced machine
+    server)
   whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
