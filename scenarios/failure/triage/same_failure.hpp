@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/runner/run.hpp"
 
 namespace whitewater::scenarios {
 
