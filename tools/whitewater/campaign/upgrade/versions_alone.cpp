@@ -3,14 +3,53 @@
 
 #include <fmt/format.h>
 
+#include <map>
+#include <utility>
+#include <vector>
+
 #include "scenarios/failure/triage/comparison.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::Attribution;
+using scenarios::RunResult;
+using scenarios::Trial;
 using scenarios::UpgradeVerdict;
 
 namespace {
+
+// Runs each trial of one failure only once. Both comparisons ask the mixed cluster for the same
+// seeds, and its runs cost the most if they stall. Their limits of events may differ, but each is
+// enough to show the failure.
+class SharedTrials final : public scenarios::RaftVersion {
+  public:
+    explicit SharedTrials(scenarios::RaftVersion& version) : version_(version) {}
+
+    std::vector<RunResult> run(const std::vector<Trial>& trials) override {
+        std::vector<Trial> new_trials = trials;
+        std::erase_if(new_trials, [&](const Trial& trial) { return done_.contains(key(trial)); });
+        std::vector<RunResult> new_results = version_.run(new_trials);
+        if (new_results.size() < new_trials.size()) return {};  // after Ctrl-C
+        for (std::size_t i = 0; i < new_trials.size(); ++i)
+            done_.emplace(key(new_trials[i]), std::move(new_results[i]));
+
+        std::vector<RunResult> results;
+        results.reserve(trials.size());
+        for (const Trial& trial : trials) results.push_back(done_.at(key(trial)));
+        return results;
+    }
+
+    std::string lack_in(const scenarios::RunId& run) const override {
+        return version_.lack_in(run);
+    }
+
+  private:
+    using TrialKey = std::pair<scenarios::SeedChoice, std::uint64_t>;
+    static TrialKey key(const Trial& trial) { return {trial.seeding, trial.number}; }
+
+    scenarios::RaftVersion& version_;
+    std::map<TrialKey, RunResult> done_;
+};
 
 // The comparison of the mixed cluster with one version.
 struct VersionAlone {
@@ -27,8 +66,9 @@ struct VersionAlone {
 UpgradeVerdict judge_upgrade(const scenarios::Suspect& failure, const UpgradeRuns& runs,
                              std::uint64_t budget) {
     using enum UpgradeVerdict::Owner;
-    VersionAlone older{"the old version alone", failure, {runs.mixed, runs.only_old, budget}};
-    VersionAlone newer{"the new version alone", failure, {runs.mixed, runs.only_new, budget}};
+    SharedTrials mixed(runs.mixed);
+    VersionAlone older{"the old version alone", failure, {mixed, runs.only_old, budget}};
+    VersionAlone newer{"the new version alone", failure, {mixed, runs.only_new, budget}};
     for (VersionAlone* version : {&older, &newer}) {
         version->comparison.add({&version->failure});
         if (!version->has_failure()) version->comparison.decide_rest();
