@@ -106,12 +106,18 @@ test('Investigate counts in the configuration of the server', async (t) => {
   }
 });
 
+// Runs a scenario with the adapter in a file of C. `wordsFor` gives further options for that adapter.
+async function runWithAdapter(source, text, wordsFor = () => []) {
+  const [adapter, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `${basename(source)}.${end}`));
+  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', adapter, source], { cwd: root });
+  writeFileSync(scenario, text);
+  execFileSync(whitewater, ['run', scenario, '--raft', adapter, ...wordsFor(adapter), '--trace', trace], { stdio: 'pipe' });
+  return new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+}
+
 test('the page claims nothing about a hidden log', async () => {
-  const [guest, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `hidden.${end}`));
-  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', guest, 'tests/tools/failure/hidden.c'], { cwd: root });
-  writeFileSync(scenario, 'nodes 2\nliveness off\nc1 put x a via n1 -> ok\ndo tidy on n1\ncrash n2\nrestart n2\nwait 1s\n');
-  execFileSync(whitewater, ['run', scenario, '--raft', guest, '--trace', trace], { stdio: 'pipe' });
-  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+  const run = await runWithAdapter('tests/tools/failure/hidden.c',
+    'nodes 2\nliveness off\nc1 put x a via n1 -> ok\ndo tidy on n1\ncrash n2\nrestart n2\nwait 1s\n');
   const said = captionsOf(run).map(({ text, detail }) => `${text} ${detail}`).join('\n');
   assert.match(said, /asks for “do tidy on n1.*n2 restarts\./s);
   assert.doesNotMatch(said, /disk has|keeps the members|It won/);
@@ -121,13 +127,10 @@ test('the page claims nothing about a hidden log', async () => {
 
 // n1 never committed y, and the lost servers used its index and n1's next term for z.
 test('a forced cluster has its own entries, state, and members', async () => {
-  const [adapter, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `forced.${end}`));
-  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', adapter, 'tests/raft/guest/forced/raft.c'], { cwd: root });
-  writeFileSync(scenario, ['nodes 3', 'clients 2', 'requires nothing', 'option keeps snapshot', 'elect n1',
+  const run = await runWithAdapter('tests/raft/guest/forced/raft.c', [
+    'nodes 3', 'clients 2', 'requires nothing', 'option keeps snapshot', 'elect n1',
     'c1 put x 1 -> ok', 'wait 100ms', 'isolate n1', 'c2 put y kept via n1', 'elect n2',
     ...Array(3).fill('c1 append z a via n2 -> ok'), 'force cluster from n1', 'c1 put w new -> ok'].join('\n'));
-  execFileSync(whitewater, ['run', scenario, '--raft', adapter, '--trace', trace], { stdio: 'pipe' });
-  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
   const values = (node) => [...'wxyz'].map((key) => run.stores.at(node, run.last).get(key));
   assert.deepEqual(values(1), ['new', '1', 'kept', undefined]);
   assert.deepEqual(values(2), [undefined, '1', undefined, 'aaa']);
@@ -135,11 +138,8 @@ test('a forced cluster has its own entries, state, and members', async () => {
 });
 
 test('each server has the version of its last start', async () => {
-  const [adapter, scenario, trace] = ['so', 'scenario', 'trace'].map((end) => join(out, `upgrade.${end}`));
-  execFileSync('cc', ['-shared', '-fPIC', '-Iraft/guest', '-o', adapter, 'tests/raft/guest/forced/raft.c'], { cwd: root });
-  writeFileSync(scenario, 'nodes 3\nelect n1\nupgrade n2\nc1 put x 1 -> ok\n');
-  execFileSync(whitewater, ['run', scenario, '--raft', adapter, '--upgrade-from', adapter, '--trace', trace], { stdio: 'pipe' });
-  const run = new Run(await readTrace(new Uint8Array(readFileSync(trace))));
+  const run = await runWithAdapter('tests/raft/guest/forced/raft.c',
+    'nodes 3\nelect n1\nupgrade n2\nc1 put x 1 -> ok\n', (adapter) => ['--upgrade-from', adapter]);
   const upgrade = run.kinds.of('boot').at(-1);
   assert.deepEqual([upgrade - 1, upgrade].map((seq) => run.version(2, seq)), ['old version', 'new version']);
   assert.deepEqual([1, 2].map((node) => run.versionsBetween(node, 1, run.last)), ['old', 'old, new']);
