@@ -155,7 +155,8 @@ export class Run {
 
   // Returns the versions that the server runs between two events, such as "old" or "old, new".
   versionsBetween(node: number, first: Seq, last: Seq): string {
-    const starts = [...this.boots(node)].filter((seq) => seq > first && seq <= last);
+    const boots = this.boots(node);
+    const starts = boots.slice(countUpTo(boots, first), countUpTo(boots, last));
     const words = [first, ...starts].map((seq) => this.version(node, seq).split(' ')[0]);
     return [...new Set(words)].filter(Boolean).join(', ');
   }
