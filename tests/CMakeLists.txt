@@ -55,7 +55,7 @@ set(check ${tests}/stored/595007a6/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/595007a6 stored TIER ci COMMAND ${check})
 whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
 foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
-                version_12)
+                version_12 version_13)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()

@@ -54,6 +54,21 @@ void Context::report_recovery() {
     observer.wrote(commit);
 }
 
+void Context::set_clock(LocalTime now) {
+    clock.set(now);
+    if (kept_clock != nullptr) *kept_clock = clock;
+}
+
+// A clock can show the same time twice without a freeze: n1 gets two messages in one microsecond,
+// or its clock is set back during a sync. An adapter that needs distinct times then gets 1 us more.
+// The clock itself doesn't gain from that, so it stays within the drift bound of leases.
+std::uint64_t Context::tell_time() {
+    const std::int64_t least_step_us = adapter.needs(WW_NEEDS_DISTINCT_TIMES) ? 1 : 0;
+    clock.told_us = std::max(clock.now_us, clock.told_us + least_step_us);
+    if (kept_clock != nullptr) *kept_clock = clock;
+    return static_cast<std::uint64_t>(clock.told_us);
+}
+
 void Context::note(std::string_view line) const {
     if (settings.is_recorded) effects->notes.push_back(append(as_bytes(line), effects->bytes));
 }

@@ -18,17 +18,19 @@ inline std::string text_or_empty(const char* given) {
 }
 
 // The time that the server sees. If the machine's clock is set back, this one stands still and then
-// goes on, as a monotonic clock would.
+// goes on, as a monotonic clock would. It is at least 1 us, because whitewater.h has unsigned
+// times, in which 0 often means none.
 struct MonotonicClock {
     void set(LocalTime now) {
         machine = now;
-        offset_us = std::max(offset_us, now_us - now.us);
+        offset_us = std::max({offset_us, now_us - now.us, 1 - now.us});
         now_us = now.us + offset_us;
     }
 
     LocalTime machine;
     std::int64_t offset_us = 0;  // now_us minus the machine's time
     std::int64_t now_us = 0;
+    std::int64_t told_us = 0;  // the latest time that the adapter got
 };
 
 struct Context {
@@ -46,6 +48,11 @@ struct Context {
     // Returns the status at the end of the latest call.
     const ww_status& latest_status() const { return call.statuses[call.status_count - 1].fields; }
 
+    // Sets `clock` to the machine's time.
+    void set_clock(LocalTime now);
+    // Returns the time for the next call to the adapter.
+    std::uint64_t tell_time();
+
     // Adds a line to the server's log, if the run is recorded.
     void note(std::string_view line) const;
     // These set `failure`, unless there is one. The Guest throws it after the adapter has returned.
@@ -60,6 +67,7 @@ struct Context {
     Effects* effects = nullptr;            // collects the output of the input that is being handled
     std::unique_ptr<CallWatcher> watcher;  // null unless the calls are recorded
     MonotonicClock clock;
+    MonotonicClock* kept_clock = nullptr;  // a copy for the next start; null without a cluster
     Disk disk;
     Observer observer;
     RecordedCall call;

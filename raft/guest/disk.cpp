@@ -66,8 +66,11 @@ DiskFiles::Write Disk::change(const ww_save& save, Bytes& room, std::vector<Obse
 void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
     const HardState before = hard_state();
     const Index snapshot_before = snapshot().last().index;
-    const bool was_whole = contents_.continues_snapshot();
+    const bool was_whole = continues_snapshot();
+    const std::optional<EntryId> successor =
+        stored_after(save.snapshot.index != 0 ? Index{save.snapshot.index} : snapshot_before);
     contents_.apply(save);
+    note_successor(successor);
     const HardState now = hard_state();
     if (before.vote != now.vote || (before.term != now.term && now.vote != nobody))
         observe(ObservationKind::voted, {}, seen);
@@ -82,7 +85,7 @@ void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
         }
     }
     if (save.entry_count > 0) extend_replaced_log(save);
-    const bool is_whole = contents_.continues_snapshot();
+    const bool is_whole = continues_snapshot();
     const bool is_outdated = std::exchange(shows_failed_saves_, false);
     if (save.snapshot.index != 0 || !was_whole || !is_whole || is_outdated)
         follow_entries({1}, seen);
@@ -135,8 +138,31 @@ void Disk::extend_replaced_log(const ww_save& save) {
     }
 }
 
+// Returns the ID of the stored entry that follows `index`, if there is one.
+std::optional<EntryId> Disk::stored_after(Index index) const {
+    const Index after = next(index);
+    if (after < contents_.first() || after > contents_.last()) return std::nullopt;
+    return EntryId{{contents_.at(after).term}, after};
+}
+
+// Notes if the latest save has put a new entry after the snapshot, where `before` was. An entry of
+// an earlier term than the snapshot's can't follow it, whenever it is saved.
+void Disk::note_successor(std::optional<EntryId> before) {
+    if (successors_ == nullptr || contents_.continues_snapshot()) return;
+    const EntryId end = snapshot().last();
+    const std::optional<EntryId> successor = stored_after(end.index);
+    if (successor && successor != before && successor->term >= end.term)
+        successors_->insert(*successor);
+}
+
+bool Disk::continues_snapshot() const {
+    if (contents_.continues_snapshot()) return true;
+    const std::optional<EntryId> successor = stored_after(snapshot().last().index);
+    return successor && successors_ != nullptr && successors_->contains(*successor);
+}
+
 Index Disk::last_usable_entry() const {
-    return contents_.continues_snapshot() ? contents_.last() : snapshot().last().index;
+    return continues_snapshot() ? contents_.last() : snapshot().last().index;
 }
 
 // Returns the first index from `from` on at which the log and the contents differ, or either ends.

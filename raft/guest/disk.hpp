@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "raft/configuration_log.hpp"
@@ -16,8 +17,18 @@ namespace whitewater::raft::guest {
 
 // Stores whatever it is given. For the checkers, the log is the snapshot and the entries that
 // continue it, because no correct Raft can use others after a restart.
+//
+// Entries continue a snapshot if the log has its last entry, or begins right after it. They also do
+// if they were saved after it. n1 has the entries 1 and 2 of term 1. It installs a snapshot up to
+// entry 2 of term 2 with `keeps_log`, and never reads the covered entries again. Its next entry 3
+// follows the snapshot, whereas an entry 3 that it had before would follow the old entry 2.
 class Disk {
   public:
+    // Remembers in `successors` which entries were saved after a snapshot that their log
+    // contradicts, because the contents don't show that after a restart. All disks of a run may
+    // share the set, because an entry has the same predecessor in every log (§3.5).
+    void share_successors(std::set<EntryId>& successors) { successors_ = &successors; }
+
     // Reads what survived. Returns the reason if the files are corrupt.
     std::optional<Corruption> recover(const DiskImage& image, Effects& effects);
 
@@ -73,6 +84,9 @@ class Disk {
     void load_contents();
     void load_snapshot();
     void extend_replaced_log(const ww_save& save);
+    std::optional<EntryId> stored_after(Index index) const;
+    void note_successor(std::optional<EntryId> before);
+    bool continues_snapshot() const;
     Index last_usable_entry() const;
     Index first_difference(Index from);
     void follow_entries(Index from, std::vector<Observation>& seen);
@@ -82,7 +96,8 @@ class Disk {
     DiskContents contents_;
     DiskFiles files_;
     Log log_;
-    bool shows_failed_saves_ = false;  // in `log_`, but not in `contents_`
+    std::set<EntryId>* successors_ = nullptr;  // null outside a simulated cluster
+    bool shows_failed_saves_ = false;          // in `log_`, but not in `contents_`
     std::vector<Log> replaced_logs_;
     ConfigurationLog configurations_{ConfigurationEntry{}};  // only their IDs are known
     Bytes tagged_;                                           // the latest result of encoded()

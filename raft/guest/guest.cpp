@@ -88,7 +88,7 @@ bool Guest::shut_down(LocalTime now, Effects& effects) {
 void Guest::begin_step(LocalTime now, Effects& effects) {
     effects.clear();
     context_->effects = &effects;
-    context_->clock.set(now);
+    context_->set_clock(now);
 }
 
 void Guest::accept(const Packet& packet) {
@@ -252,7 +252,7 @@ void Guest::call_step(const Event& event) {
     out.struct_size = sizeof out;
     out.kind = event.kind;
     out.peer = event.peer.value;
-    out.now_us = static_cast<std::uint64_t>(context_->clock.now_us);
+    out.now_us = context_->tell_time();
     out.id = event.id;
     out.data = {event.data.data(), event.data.size()};
     out.apply_delay_us = told_apply_delay_us();

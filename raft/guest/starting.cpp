@@ -7,6 +7,7 @@
 #include "raft/guest/guest.hpp"
 #include "raft/guest/planning.hpp"
 #include "raft/guest/playback.hpp"
+#include "raft/guest/run_memory.hpp"
 #include "raft/guest/state/hidden_log.hpp"
 #include "raft/guest/state/own_state.hpp"
 #include "raft/storage/refusal.hpp"
@@ -34,7 +35,6 @@ ww_start start_from_settings(const Context& context) {
                      .with(settings.self.value)
                      .with(settings.incarnation)
                      .bits();
-    start.now_us = static_cast<std::uint64_t>(context.clock.now_us);
     start.members = context.first_members.data();
     start.member_count = static_cast<std::uint32_t>(context.first_members.size());
     start.pre_vote = settings.pre_vote == Switch::on ? 1 : 0;
@@ -68,15 +68,24 @@ void warn_of_promoted_learners(const Context& context) {
          "ww_start.members vote that have `voter` set"});
 }
 
+// `elect n1` sets the machine's clock forward by 600 ms, and then back. n1 has seen the later time,
+// so its clock must stay ahead of the machine's, also after a restart. See
+// AnAdaptersClock.NeverGoesBack.
+void recall_earlier_starts(Context& context) {
+    RunMemory* memory = RunMemory::find(context.machine);
+    if (memory == nullptr) return;
+    context.kept_clock = &memory->clocks[context.settings.self.value];
+    context.clock = *context.kept_clock;
+    context.disk.share_successors(memory->successors_of_snapshots);
+}
+
 }  // namespace
 
 // Builds the parts of the guest that fit its adapter, recovers the disk, and boots the server. A
 // server whose simulated files are corrupt refuses to start instead.
 void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     Context& context = *context_;
-    // A machine's clock may be negative, but the server's must be at least 1 us. whitewater.h has
-    // unsigned times, in which 0 often means none.
-    context.clock.offset_us = std::max<std::int64_t>(0, 1 - now.us);
+    recall_earlier_starts(context);
     begin_step(now, effects);
     if (context.adapter.supports(WW_SUPPORTS_STREAMS)) {
         // If this process ends, the simulator sends this envelope to each other server, as a kernel
@@ -125,6 +134,7 @@ void Guest::boot() {
     for (const std::string& value : values) options.push_back(value.c_str());
 
     ww_start from = start_from_settings(context);
+    from.now_us = context.tell_time();
     from.options = options.data();
     from.option_count = static_cast<std::uint32_t>(options.size());
     from.apply_delay_us = told_apply_delay_us();

@@ -49,6 +49,7 @@ enum class Feature {
     file_faults,   // its adapter can let the calls of some files fail
     two_versions,  // an older version can run beside it
     forced_cluster,
+    frozen_clocks,
 };
 
 // The line `requires`. nullopt: there is none. An empty set is written `requires nothing`.
@@ -103,13 +104,15 @@ inline constexpr FeatureRow feature_rows[] = {
      "this is a whole server, whose log and kinds of messages are hidden"},
     {Feature::two_voters, "two-voters", "this Raft needs at least three voters"},
     {Feature::files, "files", "this Raft runs without files of its own"},
-    {Feature::rot, "rot", "this Raft keeps its own files, in which no bit can be flipped"},
+    {Feature::rot, "rot",
+     "this Raft's adapter declares no checked files, in which its store detects a flipped bit"},
     {Feature::cold_start, "cold-start", "this Raft forms its cluster before the first step"},
     {Feature::file_faults, "file-faults",
      "this Raft doesn't declare that it can fail the calls of single files"},
     {Feature::two_versions, "two-versions", "this Raft runs in only one version"},
     {Feature::forced_cluster, "forced-cluster",
      "this Raft doesn't declare that it can force a new cluster"},
+    {Feature::frozen_clocks, "frozen-clocks", "this Raft needs distinct readings of its clock"},
 };
 // clang-format on
 

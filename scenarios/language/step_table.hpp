@@ -51,7 +51,8 @@ inline constexpr auto step_rows = [] {
         {.name = "during a stall", .need = threads,
          .instead = "write 'after write' in place of 'during stall'", .needs_no_declaration = true},
         {"pause"}, {"resume"}, {"wipe"}, {"backup"}, {"restore"},
-        {"clock_step"}, {"clock_drift"}, {"clock_freezes"}, {"clock_mends"},
+        {"clock_step"}, {"clock_drift"}, {"clock_mends"},
+        {"clock_freezes", frozen_clocks, "write 'drift -90%' in place of 'freezes'"},
         {"apply_slow"}, {"apply_mends"},
 
         // Faults of disks

@@ -60,6 +60,7 @@ constexpr Declaration declarations[] = {
     {Feature::file_faults, &ww_raft::supports, WW_SUPPORTS_FILE_FAULTS},
     {Feature::forced_cluster, &ww_raft::supports, WW_SUPPORTS_FORCED_CLUSTER},
     {Feature::cold_start, &ww_raft::supports, 0, WW_FORMS_CLUSTER},
+    {Feature::frozen_clocks, &ww_raft::needs, 0, WW_NEEDS_DISTINCT_TIMES},
 };
 
 // Gives each deadline of the scenario `factor` times as long.
@@ -87,7 +88,10 @@ std::string reason_for_lacking(Feature feature, const raft::guest::Adapter& adap
                "return";
     std::string reason(row_of(feature).if_lacking);
     const char* option = feature == Feature::files ? raft.files_option : nullptr;
-    if (feature == Feature::rot) option = raft.rot_option;
+    if (feature == Feature::rot && raft.rot_option != nullptr) {
+        reason = "no bit flips in this Raft's files";
+        option = raft.rot_option;
+    }
     if (option != nullptr) reason += ", unless you set its option '" + std::string(option) + "'";
     return reason;
 }

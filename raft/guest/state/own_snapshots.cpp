@@ -9,15 +9,13 @@
 namespace whitewater::raft::guest {
 
 OwnSnapshots::OwnSnapshots(const StateMachine& machine, const Disk& disk)
-    : machine_(machine), disk_(disk) {
-    std::any* memo = machine.run_memo();
-    CHECK(memo != nullptr, "a guest with its own state runs only in a simulated cluster");
-    prefixes_ = memo->has_value() ? std::any_cast<Prefixes>(memo) : &memo->emplace<Prefixes>();
+    : machine_(machine), disk_(disk), memory_(RunMemory::find(&machine)) {
+    CHECK(memory_ != nullptr, "a guest with its own state runs only in a simulated cluster");
 }
 
 void OwnSnapshots::note_applied(Index index) {
-    (*prefixes_)[disk_.log().id_at(index)] = {disk_.log().hash_at(index),
-                                              disk_.configured_at(index)};
+    memory_->applied_prefixes[disk_.log().id_at(index)] = {disk_.log().hash_at(index),
+                                                           disk_.configured_at(index)};
 }
 
 // Turns a guest's own snapshot into one that the checkers can read: an empty state of our own state
@@ -25,8 +23,8 @@ void OwnSnapshots::note_applied(Index index) {
 // metadata. Throws if no server has applied that entry, because then no such state can exist.
 ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
     const EntryId last{{own.term}, {own.index}};
-    const auto found = prefixes_->find(last);
-    if (found == prefixes_->end())
+    const auto found = memory_->applied_prefixes.find(last);
+    if (found == memory_->applied_prefixes.end())
         throw ConsensusFailure{
             "impossible snapshot",
             fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",

@@ -1,9 +1,7 @@
 // Makes the snapshots of a guest's own state machine look like those of ours.
 #pragma once
 
-#include <map>
-
-#include "raft/guest/disk.hpp"
+#include "raft/guest/run_memory.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -25,15 +23,9 @@ class OwnSnapshots {
     static ww_snapshot unwrapped(ww_snapshot saved);
 
   private:
-    struct Prefix {
-        std::uint64_t log_hash = 0;
-        EntryId configured;
-    };
-    using Prefixes = std::map<EntryId, Prefix>;
-
     const StateMachine& machine_;
     const Disk& disk_;
-    Prefixes* prefixes_ = nullptr;
+    RunMemory* memory_;
     Snapshot sealed_;
     Bytes metadata_;
 };

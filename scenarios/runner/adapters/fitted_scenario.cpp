@@ -93,6 +93,8 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         exemptions_.push_back(for_need(Feature::single_voter, "clusters with one voter"));
     if (written.source.is_random && !guest->has(Feature::two_voters))
         exemptions_.push_back(for_need(Feature::two_voters, "clusters with two voters"));
+    if (written.source.is_random && !guest->has(Feature::frozen_clocks))
+        exemptions_.push_back(for_need(Feature::frozen_clocks, "frozen clocks"));
 }
 
 std::set<Feature> FittedScenario::lacking() const {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "kv/observe/offline.hpp"
 #include "raft/guest/guest.hpp"
 #include "scenarios/runner/run.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
@@ -84,6 +85,42 @@ void save_a_snapshot(ww_harness& harness, std::uint32_t keeps_log) {
     fields.snapshot = {2, 1, harness.state(&harness, 2), {}};
     fields.keeps_log = keeps_log;
     save(harness, fields);
+}
+
+// n1 holds `old_entries` of term 1, and installs a snapshot up to entry 2 of term 2 that leaves
+// them on its disk. It then saves `later` from index 3 on. Returns where the checkers see its log
+// end after a restart.
+std::uint64_t end_of_recovered_log(std::size_t old_entries, const std::vector<ww_entry>& later) {
+    Script script;
+    script.start = [&](ww_harness& harness, const ww_start& from) {
+        if (from.incarnation > 1) return;
+        save(harness, in_term(2, 1), {noop(2), noop(2)});
+        const std::string state(as_text(view_of(harness.state(&harness, 2))));
+        save(harness, in_term(2, 1), std::vector<ww_entry>(old_entries, noop(1)));
+        ww_save installed = in_term(2);
+        installed.snapshot = {2, 2, {state.data(), state.size()}, {}};
+        installed.keeps_log = 1;
+        save(harness, installed);
+        if (!later.empty()) save(harness, in_term(2, 3), later);
+    };
+    sim::Trace trace;
+    RunOptions options;
+    options.trace = &trace;
+    run_alone(script, "wait 50ms\ncrash n1\nrestart n1\n", options);
+    kv::ObservationDecoder decoder(trace);
+    std::uint64_t end = 0;
+    for (const sim::Record& event : trace.records)
+        if (const auto seen = decoder.observation(event);
+            seen && seen->kind == raft::ObservationKind::recovered)
+            end = seen->entry.index.value;
+    return end;
+}
+
+TEST(GuestDisk, OnlyEntriesThatWereSavedAfterASnapshotContinueItOverOldOnes) {
+    EXPECT_EQ(end_of_recovered_log(2, {noop(2)}), 3U);
+    EXPECT_EQ(end_of_recovered_log(5, {noop(2), noop(2)}), 4U);
+    EXPECT_EQ(end_of_recovered_log(5, {}), 2U);
+    EXPECT_EQ(end_of_recovered_log(5, {noop(1)}), 2U);
 }
 
 TEST(GuestDisk, KeepsTheLastValueOfEachKey) {

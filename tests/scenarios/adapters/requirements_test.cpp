@@ -186,8 +186,8 @@ TEST(AFaultThatTheRaftCannotMeet, IsNoObstacleIfItMayDoNothing) {
     const GuestRaft guest(raft);
     Scenario scenario = scenario_of("nodes 3\ndisk n1 rots log\nwait 1s\n");
     EXPECT_EQ(guest.obstacle(scenario),
-              "line 2, 'disk n1 rots log': this Raft keeps its own files, in which no bit can be "
-              "flipped; to lose a disk, write 'wipe A'");
+              "line 2, 'disk n1 rots log': this Raft's adapter declares no checked files, in "
+              "which its store detects a flipped bit; to lose a disk, write 'wipe A'");
     scenario.source.is_of_failure = true;
     EXPECT_EQ(guest.obstacle(scenario), "");
     for (const char* text : {"disk n1 rots log just in case", "disk n1 rots log just with rot",

@@ -146,8 +146,7 @@ std::vector<Move> freezes_for(const Chain& chain) {
             {"drop kind", drop_kind, has_peers},
             {"slow disk", slow_disk},
             {"slow state machine", slow_state_machine, chain.applies_late},
-            // A frozen clock would break even a correct lease.
-            {"stop clock", stop_clock, !chain.script.has_leases()},
+            {"stop clock", stop_clock, chain.script.may_freeze_clocks()},
             {"isolate", isolate, has_peers}};
 }
 

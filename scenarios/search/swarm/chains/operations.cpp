@@ -151,8 +151,7 @@ void strand_leader(Chain& chain) {
         script.add("isolate leader for {}", lasting);
     else
         script.add("hold any from {} to leader for {}", chain.all_servers(), lasting);
-    // A frozen clock would break even a correct lease.
-    if (chain.happens(50) && !script.has_leases())
+    if (chain.happens(50) && script.may_freeze_clocks())
         script.add("clock leader freezes for {}", lasting);
     if (chain.may_write("elect"))
         script.add("elect one of voters except leader within {}", chain.timeouts(3));

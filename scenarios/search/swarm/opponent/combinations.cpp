@@ -117,9 +117,8 @@ void depose_unnoticed(Script& script) {
     // In the partial variant, no reply is held, and the old leader loses only one follower.
     const bool is_partial = draws["partial"].one_in(4);
     if (!is_partial) script.add("hold append_entries_reply {}", links);
-    // With a frozen clock, the old leader doesn't step down for lack of a quorum. That would break
-    // even a correct lease.
-    if (!script.has_leases() && draws["frozen"].one_in(2))
+    // With a frozen clock, the old leader doesn't step down for lack of a quorum.
+    if (script.may_freeze_clocks() && draws["frozen"].one_in(2))
         script.add("clock {} freezes for {}", name_of(old_leader), lasting);
     script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() + script.setup().raft.heartbeat * draws["rounds"].between(0, 1));

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/search/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 
@@ -121,9 +122,13 @@ void Script::elect(NodeId candidate) {
     position.replicate({});
 }
 
-// Does nothing if leases are on, because a frozen clock would break even a correct lease.
+// A frozen clock would break even a correct lease.
+bool Script::may_freeze_clocks() const {
+    return !has_leases() && can_meet(step_row("clock_freezes"), missing_);
+}
+
 void Script::freeze_clock(NodeId leader) {
-    if (!has_leases()) add("clock {} freezes", name_of(leader));
+    if (may_freeze_clocks()) add("clock {} freezes", name_of(leader));
 }
 
 void Script::hasten_election(NodeId id) {

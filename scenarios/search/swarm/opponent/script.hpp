@@ -56,6 +56,7 @@ class Script {
     bool may_use(Feature feature) const { return !missing_.contains(feature); }
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMethod::lease; }
+    bool may_freeze_clocks() const;
     Duration trip() const;  // the time for a request and its answer, with syncs
     // Returns the time in which all followers hear from the leader: a heartbeat and a round trip.
     Duration round() const { return setup_.raft.heartbeat + trip(); }
@@ -89,7 +90,8 @@ class Script {
     // Delays the syncs that the server begins within the next round trip.
     void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
-    // Stops the leader's clock, so it doesn't step down for lack of a quorum.
+    // Stops the leader's clock, so it doesn't step down for lack of a quorum. Does nothing unless
+    // may_freeze_clocks().
     void freeze_clock(NodeId leader);
     // Makes the election timeout of a server expire soon.
     void hasten_election(NodeId id);

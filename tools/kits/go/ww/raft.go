@@ -171,6 +171,9 @@ const (
 	NeedsNewProcess
 	// NeedsThreeVoters rules out configurations with only one or two voters.
 	NeedsThreeVoters
+	// NeedsDistinctTimes gives each event a later time than the one before, and rules out frozen
+	// clocks. It is for a library that names things after the time.
+	NeedsDistinctTimes
 )
 
 // Settings is a set of the fields of Start that a Raft may or may not obey.
@@ -195,6 +198,9 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 // headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
 // because an older Whitewater refuses a later one.
 func (r Raft) headerVersion() uint64 {
+	if r.Needs >= NeedsDistinctTimes {
+		return 13
+	}
 	if r.Supports >= SupportsForcedCluster {
 		return 12
 	}

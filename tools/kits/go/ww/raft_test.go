@@ -1,4 +1,4 @@
-// Tests the frames of header versions 8 and 12.
+// Tests the frames of header versions 8, 12, and 13.
 
 package ww
 
@@ -20,6 +20,11 @@ func TestAForcedClusterIsOfferedOnlyFromVersion12On(t *testing.T) {
 	expectEqual(t, uint64(raft.offeredTo(12).Supports), uint64(1<<33|SupportsReads))
 	expectEqual(t, raft.offeredTo(12).headerVersion(), uint64(12))
 	expectEqual(t, helloOf(raft.offeredTo(11)), helloOf(Raft{Supports: SupportsReads}))
+}
+
+func TestDistinctTimesNeedVersion13(t *testing.T) {
+	expectEqual(t, uint64(NeedsDistinctTimes), uint64(512))
+	expectEqual(t, Raft{Needs: NeedsDistinctTimes}.headerVersion(), uint64(13))
 }
 
 func TestTheFinishedPartsOfTheLabAreTheHighestBitsOfSupports(t *testing.T) {

@@ -65,6 +65,7 @@ class Needs(Flag):
     RETIREMENT = 1 << 6
     NEW_PROCESS = 1 << 7
     THREE_VOTERS = 1 << 8
+    DISTINCT_TIMES = 1 << 9
 
 
 class Obeys(Flag):

@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 12;
+pub const HEADER_VERSION: u32 = 13;
 
 /// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;

@@ -191,6 +191,8 @@ flags! {
         RETIREMENT = 64,
         /// No configuration has only one or two voters.
         THREE_VOTERS = 256,
+        /// Each event has a later time than the one before, and no clock freezes.
+        DISTINCT_TIMES = 512,
     }
 }
 

@@ -22,5 +22,7 @@ public enum Needs {
   /** Each start gets its own JVM, so servers share no static fields. This is very slow. */
   NEW_PROCESS,
   /** No configuration has only one or two voters. */
-  THREE_VOTERS
+  THREE_VOTERS,
+  /** Each event has a later time than the one before, and no clock freezes. */
+  DISTINCT_TIMES
 }
