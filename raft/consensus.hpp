@@ -215,7 +215,7 @@ struct Stall {
 
 // Something that is no finding, but that the result of a run must mention.
 struct Notice {
-    enum class Kind : std::uint8_t { warning, halt, halt_after_damage };
+    enum class Kind : std::uint8_t { warning, halt, halt_after_damage, undetectable_loss };
     Kind kind{};
     std::string text;
     friend bool operator==(const Notice&, const Notice&) = default;

@@ -265,6 +265,12 @@ constexpr JudgeRow all[] = {
     {"halt", after_damage, exempt, "a server with damaged files may refuse to run",
      "FileDamage.AServerMayRefuseToStart", "halted.damage"},
 
+    // n2's only file vanishes, and its store starts like a new one. Or its log loses the last
+    // record, which looks like a torn write. A loss that leaves a gap lacks this fact.
+    {"storage", undetectable, exempt,
+     "no store can tell that from a torn write or a first start, so it counts as a wiped disk",
+     "FileDamage.AStoreIsNotBlamedForALossThatItCannotDetect", "storage.undetectable_loss"},
+
     // With `disk posix on`, n1 creates `log`, syncs it but not its folder, and loses its name.
     {"", after_posix_loss, advice, "it follows a loss that POSIX allows, but neither ext4 nor XFS",
      "OwnStore.GetsOnlyAdviceForWhatOnlyPosixLoses"},

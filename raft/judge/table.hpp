@@ -84,8 +84,9 @@ enum class FindingFact : std::uint8_t {
     replies_left_earlier,   // a quorum's messages arrived after the read, but were sent before it
     chosen_as_learner,      // its leader has handed over to it, and knew that it is a learner
     after_damage,           // a fault has damaged the server's own files
+    undetectable,           // after such a fault, the store's contents look like earlier ones
 };
-static_assert(static_cast<int>(FindingFact::after_damage) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(FindingFact::undetectable) < 64, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -174,8 +174,10 @@ void World::State::damage_files(Host& host) {
         drawn.event.node = id;
         const CausedBy fault(cause, pending.on);
         const Seq event = record(Record(drawn.event), {}, drawn.path);
-        if (!pending.fault.flips_a_bit())
+        if (!pending.fault.flips_a_bit()) {
             disk.history.change(drawn.change, event, disk.record.files());
+            ++disk.cuts;
+        }
         disk.record.change(drawn.change, event, now, drawn.path);
         disk.record.save_everything(event + 1);
         ++fired[pending.ordinal - 1];

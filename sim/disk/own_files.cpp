@@ -68,7 +68,8 @@ OwnDisk SimulatedMachine::own_disk() {
         host.files = std::make_shared<OwnFiles>(
             OwnFiles{FileSystemRecord(state.settings.disk.is_posix ? posix : journal)});
     }
-    OwnDisk disk{&host.files->record.files(), 0, &host.files->memo, {}, host.damage};
+    OwnDisk disk{
+        &host.files->record.files(), 0, &host.files->memo, {}, host.damage, host.files->cuts};
     for (const DiskFault& active : host.disk_faults) {
         auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
         const auto* fails = std::get_if<DiskFails>(&active.fault);

@@ -40,6 +40,8 @@ OwnStore::OwnStore(Context& context, Applier& applier,
 }
 
 void OwnStore::describe(ww_start& start) {
+    // A whole server doesn't show what it recovers, so it gets the benefit of the doubt.
+    if (context().hides_log() && take_cuts()) note_undetectable_loss();
     memory_.folder->describe(start);
     opening_ = StoreOpening({start.files, start.file_count});
     const std::span<const ww_file_fault> faults = file_faults();
@@ -149,6 +151,7 @@ SaveStore::Wakeup OwnStore::synced(const Synced& sync) {
 void OwnStore::recovered(const ww_save& found) {
     CHECK(!has_recovered_, "it was called before in this start");
     if (!damage_.empty()) memory_.promises.allow_older_snapshot(found);
+    if (take_cuts()) excuse_undetectable_loss(found);
     if (const auto broken = memory_.promises.check(found)) {
         context().fail("storage", broken->variant,
                        "after the restart, its store " + broken->sentence + opening_.remark());
@@ -162,6 +165,30 @@ void OwnStore::recovered(const ww_save& found) {
           [this, copy = std::make_shared<Copy>(found)] { memory_.promises.recovered(copy->save); });
     if (found.snapshot.index != 0)
         applier().restore({found.snapshot.index}, view_of(found.snapshot.state));
+}
+
+// Lets the store begin again with what it has found, if a file that was cut short or removed has
+// left it no sign of the loss. Later losses count as usual.
+void OwnStore::excuse_undetectable_loss(const ww_save& found) {
+    if (!memory_.promises.check(found) || !memory_.promises.resembles_earlier_state(found)) return;
+    memory_.promises = Promises();
+    memory_.promises.recovered(found);
+    Observation replaced;
+    replaced.kind = ObservationKind::replaced;
+    context().observer.wrote(replaced);
+    note_undetectable_loss();
+}
+
+// Returns true if a file was cut short or removed since the last call.
+bool OwnStore::take_cuts() {
+    const std::uint32_t cuts = context().machine->own_disk().cuts;
+    return std::exchange(memory_.cuts, cuts) != cuts;
+}
+
+void OwnStore::note_undetectable_loss() {
+    context().effects->notices.push_back(
+        {Notice::Kind::undetectable_loss, fmt::format("what the store of {} lacks after {}",
+                                                      name_of(context().settings.self), damage_)});
 }
 
 // -- Errors ---------------------------------------------------------------------------------------

@@ -54,6 +54,7 @@ class OwnStore final : public SaveStore {
     struct Memory {
         Promises promises;
         std::shared_ptr<Folder> folder;
+        std::uint32_t cuts = 0;  // OwnDisk::cuts at the latest take_cuts()
     };
     // A ww_save with its own bytes.
     struct Copy {
@@ -84,6 +85,9 @@ class OwnStore final : public SaveStore {
     RecordedCall::Part show(ww_save change);
     void promise(const ww_save& change, std::function<void()> effect);
     ListedSave with_failed_entries(const ww_save& change) const;
+    void excuse_undetectable_loss(const ww_save& found);
+    bool take_cuts();
+    void note_undetectable_loss();
     void count_refusal(const std::string& error);
     void note_disk_error();
     void fail_with(const char* kind, const std::string& error, const std::string& sentence);

@@ -102,6 +102,24 @@ void Promises::allow_older_snapshot(const ww_save& found) {
         snapshot_.value = {covered};
 }
 
+// A store can notice entries that neither begin the log nor follow its snapshot, and entries
+// without any saved term. It must also notice half of a record. But a log that has lost the
+// replacement of entry 5 shows the old entry 5 again, and looks sound.
+bool Promises::resembles_earlier_state(const ww_save& found) const {
+    if (found.entry_count == 0) return true;
+    if (found.first_index > found.snapshot.index + 1) return false;
+    if (found.term == 0 && found.entries[found.entry_count - 1].term != 0) return false;
+    for (std::size_t i = 0; i < found.entry_count; ++i) {
+        const std::uint64_t index = found.first_index + i;
+        const Value entry = value_of(&found.entries[i]);
+        const auto known = entries_.find(index);
+        const bool was_replaced =
+            known != entries_.end() && known->second.value.number != entry.number;
+        if (!was_replaced && check_entry(index, entry)) return false;
+    }
+    return true;
+}
+
 // Compares what a store has recovered with its promises: the vote, the snapshot, the entries, and
 // the keys. Returns the first loss. An unfinished save may have happened or not.
 std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {

@@ -55,6 +55,9 @@ class Promises {
     void recovered(const ww_save& found);
     // Lets a damaged store do without its promised snapshot, if its log has all that this covered.
     void allow_older_snapshot(const ww_save& found);
+    // Returns true if the store may have held `found` at some earlier time, so that nothing in it
+    // shows a loss.
+    bool resembles_earlier_state(const ww_save& found) const;
     // Compares the entry that a read returned with what the store had reported as durable. Returns
     // the conflict, if any.
     std::optional<DataLoss> check_read(std::uint64_t index, Value found) const;

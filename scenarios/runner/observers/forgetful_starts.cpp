@@ -44,8 +44,10 @@ void note_forgetful_starts(const sim::World& world, RunResult& result) {
 }
 
 bool has_forgetful_start(const RunResult& result) {
-    return std::any_of(result.exemptions.begin(), result.exemptions.end(),
-                       [](const Exemption& exemption) { return exemption.id == forgetful_id; });
+    const auto is_forgetful = [](const Exemption& exemption) {
+        return exemption.id == forgetful_id || exemption.id == "storage.undetectable_loss";
+    };
+    return std::any_of(result.exemptions.begin(), result.exemptions.end(), is_forgetful);
 }
 
 }  // namespace whitewater::scenarios

@@ -87,6 +87,7 @@ struct OwnDisk {
     // These are not among the `errors`. The oldest comes first.
     std::vector<FileFault> file_faults{};
     std::string_view damage{};  // the latest damage to its files, in words; empty: none
+    std::uint32_t cuts = 0;     // how often a fault has cut a file short, or removed one
 };
 
 }  // namespace whitewater

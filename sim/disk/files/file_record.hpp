@@ -155,6 +155,7 @@ struct OwnFiles {
     FileTree at_start{};     // the files as the program found them at its latest start
     std::any memo{};         // the harness's data, which is wiped and backed up with the disk
     WriteHistory history{};  // stays empty unless the program has checked files
+    std::uint32_t cuts = 0;  // how often a fault has cut a file short, or removed one
 };
 
 }  // namespace whitewater::sim

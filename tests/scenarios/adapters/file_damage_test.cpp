@@ -37,18 +37,57 @@ TEST(FileDamage, AServerMayRefuseToStart) {
               std::string::npos);
 }
 
-TEST(FileDamage, AServerThatGoesOnIsBlamedWithTheDamage) {
-    for (const auto& [step, id, words] :
-         {std::tuple{"disk n1 rots log", "storage.wrong_entry",
-                     " of 'log' flipped on n1 at 0.350s."},
-          std::tuple{"disk n1 loses end of \"l*\"", "storage.lost_entry", "'log' lost its end"},
-          std::tuple{"disk n1 loses file \"*\"", "storage.lost_term", "the file 'log' vanished"}}) {
-        const RunResult result = ToyStore::run(restart_after(step), careless);
-        ASSERT_FALSE(result.findings.empty()) << step;
-        EXPECT_EQ(result.findings[0].id, id);
-        EXPECT_NE(result.findings[0].sentence.find(words), std::string::npos)
-            << result.findings[0].sentence;
+TEST(FileDamage, AServerThatGoesOnAfterAFlippedBitIsBlamed) {
+    const RunResult result = ToyStore::run(restart_after("disk n1 rots log"), careless);
+    ASSERT_FALSE(result.findings.empty());
+    EXPECT_EQ(result.findings[0].id, "storage.wrong_entry");
+    EXPECT_TRUE(result.findings[0].sentence.ends_with(" of 'log' flipped on n1 at 0.350s."));
+}
+
+TEST(FileDamage, AStoreIsNotBlamedForALossThatItCannotDetect) {
+    const auto append_and_acknowledge = [](ToyStore& store) {
+        store.append();
+        store.acknowledge(store.last);
+    };
+    for (const auto& [step, words] :
+         {std::pair{"disk n1 loses end of \"l*\"", "n1 lacks after 'log' lost its end"},
+          std::pair{"disk n1 loses file \"*\"", "n1 lacks after the file 'log' vanished"}}) {
+        const std::string steps = restart_after(step) + restart_after("");
+        const RunResult result = ToyStore::run(steps, {.tick = append_and_acknowledge});
+        EXPECT_EQ(result.verdict, Verdict::passed) << step;
+        EXPECT_NE(exemption_lines(result.exemptions).find(words), std::string::npos) << step;
     }
+}
+
+TEST(FileDamage, AnUndetectableLossExcusesNoLaterOne) {
+    const auto forget_at_third_start = [](ToyStore& store) {
+        if (store.incarnation == 3) {
+            store.report(WW_RESIZE);
+            std::filesystem::resize_file(store.folder / "log", 0);
+        }
+        store.recover();
+    };
+    const std::string steps = restart_after("disk n1 loses end of \"log\"") + restart_after("");
+    const RunResult result = ToyStore::run(steps, {forget_at_third_start, &ToyStore::append});
+    ASSERT_FALSE(result.findings.empty());
+    EXPECT_EQ(result.findings[0].id, "storage.lost_term");
+    EXPECT_EQ(result.findings[0].sentence.find("wiped"), std::string::npos);
+}
+
+TEST(FileDamage, AStoreCanDetectAGapAMissingTermAndHalfARecord) {
+    std::vector<ww_entry> entries(3, ToyStore::entry_of(2));
+    const auto log_of = [&](std::uint64_t first, std::size_t count, std::uint64_t term) {
+        return ww_save{sizeof(ww_save), 0, term, 0, first, entries.data(), count, {}, {}, 0, 0, 0};
+    };
+    raft::guest::Promises promises;
+    promises.recovered(log_of(1, 3, 2));
+    EXPECT_TRUE(promises.resembles_earlier_state(log_of(1, 2, 2)));
+    EXPECT_FALSE(promises.resembles_earlier_state(log_of(2, 2, 2)));
+    EXPECT_FALSE(promises.resembles_earlier_state(log_of(1, 3, 0)));
+    entries[0].term = 1;  // the entry that a lost record had replaced
+    EXPECT_TRUE(promises.resembles_earlier_state(log_of(1, 1, 1)));
+    entries[1].data = {"half", 4};
+    EXPECT_FALSE(promises.resembles_earlier_state(log_of(1, 2, 2)));
 }
 
 TEST(FileDamage, ALossNamesWhatHappenedWhileTheStoreOpened) {
