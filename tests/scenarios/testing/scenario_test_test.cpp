@@ -147,8 +147,11 @@ TEST(Properties, AreShrunkWithTheirScenario) {
     const auto few_elections = [](const scenarios::RunResult& run) {
         return run.figures.elections < 3 ? "" : "there are too many elections";
     };
+    const Result<scenarios::Scenario> elections = scenarios::parse(
+        "nodes 3\nrepeat 4 times\n  await leader within 5s\n  crash leader for 1s\n  wait 2s\n",
+        "elections.scenario");
     const std::string failure =
-        first_failure(scenarios::random_scenario(3), 1, 100, "elections", few_elections);
+        first_failure(elections.value(), 1, 100, "elections", few_elections);
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
     EXPECT_NE(failure.find("doesn't hold: there are too many elections"), std::string::npos)
         << failure;
