@@ -141,6 +141,10 @@ struct Log {
     // Set this to make the explanations of store_history() quote the file's times. The times of
     // its operations are then no microseconds.
     bool quotes_times = false;
+
+    // If spaces that may be data were trimmed from the cells of a CSV table: the same operations,
+    // but with those spaces in their keys and values.
+    std::shared_ptr<const Log> with_spaces{};
 };
 
 // Returns `text` without a leading byte order mark.

@@ -74,6 +74,15 @@ Result<Log> read_in_order(const Texts& files, Format format, ProcessScope scope,
     return finished(by_time);
 }
 
+// Reads the files as one history. Each file has its own processes only if nothing else makes sense.
+Result<Log> read_in_any_scope(const Texts& files, Format format, HistoryConventions& dialect) {
+    Result<Log> log = read_in_order(files, format, ProcessScope::all_files, dialect);
+    if (log || files.size() == 1) return log;
+    Result<Log> apart = read_in_order(files, format, ProcessScope::one_file, dialect);
+    if (apart && apart.value().has_times) return apart;
+    return log;
+}
+
 // Counts the calls without reading them, so that a refusal needs little time and no memory.
 Problem too_many_operations(const Texts& files) {
     constexpr std::size_t shortest_call = 12;
@@ -152,12 +161,14 @@ Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format
     if (chosen.value() == Format::etcd_report) return read_etcd_report(files);
     if (Problem problem = too_many_operations(files)) return *problem;
     HistoryConventions dialect{renamings};
-    Result<Log> log = read_in_order(files, chosen.value(), ProcessScope::all_files, dialect);
-    if (!log && files.size() > 1) {
-        Result<Log> apart = read_in_order(files, chosen.value(), ProcessScope::one_file, dialect);
-        if (apart && apart.value().has_times) log = std::move(apart);
-    }
+    Result<Log> log = read_in_any_scope(files, chosen.value(), dialect);
     if (!log) return with_unseen_cause(log.errors().front(), files);
+    if (dialect.has_spaces) {
+        dialect.keeps_spaces = true;
+        // If this fails, as when only an end has a space in its key, the spaces can't be data.
+        if (Result<Log> whole = read_in_any_scope(files, chosen.value(), dialect))
+            log.value().with_spaces = std::make_shared<const Log>(std::move(whole.value()));
+    }
     const std::vector<Logged>& operations = log.value().operations;
     if (!format && chosen.value() == Format::porcupine &&
         (!operations.front().has_key ||

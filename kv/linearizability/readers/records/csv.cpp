@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/readers/records/padding.hpp"
 #include "kv/linearizability/readers/records/records.hpp"
 
 namespace whitewater::linearizability {
@@ -24,6 +25,7 @@ struct CsvRows {
     char separator;
     DataStore& store;
     int line = 1;
+    RawCells raw_cells{};  // of the latest row
 
     // Reads a cell, and stops at its separator. A quoted cell may have line breaks, and "" for a
     // quote.
@@ -51,10 +53,14 @@ struct CsvRows {
     std::vector<Datum> take_row() {
         std::vector<Datum> cells;
         const int first_line = line;
+        raw_cells.clear();
         // take_cell() stops at the separator, and the loop's increment skips it.
         for (const std::size_t size_at_row_start = text.size();; text.remove_prefix(1)) {
             const std::size_t column = size_at_row_start - text.size() + 1;
+            const std::string_view from_cell = text;
             Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first_line, column));
+            raw_cells.push_back(from_cell.substr(0, from_cell.size() - text.size()));
+            while (raw_cells.back().ends_with('\r')) raw_cells.back().remove_suffix(1);
             if (cell.text.starts_with('[') && cell.text.ends_with(']')) {
                 Datum list;
                 if (DataParser(cell.text, Syntax::edn, store, first_line).next(list)) cell = list;
@@ -101,6 +107,35 @@ std::optional<CsvRows> find_table(std::string_view text, const Renamings& renami
     return std::nullopt;
 }
 
+// Returns false for a blank row, and for a repeated header, as in files that were joined.
+bool is_record(const std::vector<Datum>& row, const std::vector<Datum>& names) {
+    return !std::equal(row.begin(), row.end(), names.begin(), names.end(), is_same_value) &&
+           !std::all_of(row.begin(), row.end(), is_blank);
+}
+
+// Returns the layout of the table at whose header the cursor stands, or nullopt if it has no space.
+std::optional<Padding> padding_of(const CsvRows& table) {
+    if (table.text.find(' ') == std::string_view::npos) return std::nullopt;
+    DataStore store;
+    CsvRows rows{table.text, table.separator, store};
+    const std::vector<Datum> names = rows.take_row();
+    Padding padding(rows.raw_cells);
+    while (!rows.text.empty())
+        if (const auto row = rows.take_row(); row.size() == names.size() && is_record(row, names))
+            padding.add_row(rows.raw_cells);
+    return padding;
+}
+
+// Returns those cells of the row that have one of `texts`, with that text. Leaves lists out,
+// because spaces around their brackets mean nothing.
+std::vector<Datum> cells_with_texts(const std::vector<Datum>& row, const RawCells& texts) {
+    std::vector<Datum> cells;
+    for (std::size_t i = 0; i < row.size(); ++i)
+        if (!texts[i].empty() && row[i].kind != Datum::Kind::list)
+            cells.push_back({Datum::Kind::text, row[i].line, row[i].column, 0, texts[i], {}});
+    return cells;
+}
+
 }  // namespace
 
 bool is_csv_history(std::string_view text, const Renamings& renamings) {
@@ -109,8 +144,7 @@ bool is_csv_history(std::string_view text, const Renamings& renamings) {
 }
 
 // Reads each row of the table as a record with the header's names, and adds its events to
-// `builder`. Skips blank rows and repeated headers, as in files that were joined. Returns the first
-// mistake.
+// `builder`. Returns the first mistake.
 //
 // REQUIRES: is_csv_history() is true for the text.
 std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
@@ -120,14 +154,13 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
     rows.line += builder.lines_before();
     for (int line = builder.lines_before() + 1; line < rows.line; ++line)
         builder.ignore({Ignored::Kind::line, "before the header"}, line);
+    const std::optional<Padding> padding = padding_of(rows);
     const std::vector<Datum> names = rows.take_row();
     RecordReader reader(builder, dialect);
     std::vector<Datum> memory;
     while (!rows.text.empty()) {
         const std::vector<Datum> row = rows.take_row();
-        const bool is_header =
-            std::equal(row.begin(), row.end(), names.begin(), names.end(), is_same_value);
-        if (is_header || std::all_of(row.begin(), row.end(), is_blank)) continue;
+        if (!is_record(row, names)) continue;
         // An open quote makes its row swallow all further lines.
         const bool is_long_last_row = rows.text.empty() && rows.line > row[0].line + 1;
         if (is_long_last_row && std::count(text.begin(), text.end(), '"') % 2 == 1)
@@ -135,6 +168,11 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
         if (row.size() != names.size())
             return builder.wrong(row[0], fmt::format("the header has {} cells, but this row has {}",
                                                      names.size(), row.size()));
+        if (padding) {
+            auto spaced = cells_with_texts(row, padding->cells_with_spaces(rows.raw_cells));
+            dialect.has_spaces |= !spaced.empty();
+            if (dialect.keeps_spaces) reader.replace_data(std::move(spaced));
+        }
         if (auto problem = reader.take(map_of_row(names, row, memory))) return problem;
     }
     return std::nullopt;

@@ -69,6 +69,13 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     return start != nullptr ? take_operation(event, *start) : take_event(event);
 }
 
+// Returns the key or value that a cell stands for. `cell` may be nullptr.
+const Datum* RecordReader::data_of(const Datum* cell) const {
+    for (const Datum& replacement : replacements_)
+        if (cell != nullptr && cell->column == replacement.column) return &replacement;
+    return cell;
+}
+
 // Sets the key and the value of `event` from the record. People call these fields by several names,
 // and Porcupine nests them in "Input". The value of a cas becomes the pair [expected new].
 void RecordReader::take_argument(LoggedEvent& event) {
@@ -78,24 +85,25 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (key == nullptr) key = record_.take({"input.key", "key"});
     if (value == nullptr) value = record_.take({"input.value"});
     if (value == nullptr) value = record_.take({"input"}, FieldFinder::Reach::home);
+    key = data_of(key);
     if (key != nullptr && !key->is_nil()) event.take_key(*key, *builder_.log().store);
     // With --field group=NAME, the key includes the Raft group. We never guess that field, because
     // one that happens to be called "group" may mean anything.
     for (const auto& [ours, theirs] : dialect_.renamings) {
         if (ours != "group" || !event.has_key) continue;
-        if (const Datum* group = record_.take({theirs}))
+        if (const Datum* group = data_of(record_.take({theirs})))
             event.key =
                 builder_.log().store->keep(fmt::format("{}/{}", to_text(*group), text_of(*key)));
     }
     event.has_value = value != nullptr;
-    if (event.has_value) event.value = *value;
+    if (event.has_value) event.value = *data_of(value);
     // For Porcupine, a key that holds "" is the same as a missing one.
     if (builder_.log().style == "porcupine-json" && is_put(event.f) && event.has_key &&
         event.has_value && is_blank(event.value))
         event.f = "remove";
     if (event.f != "cas") return;
     if (const Datum* expected = record_.take({"expected"})) {
-        const std::array pair = {*expected, event.value};
+        const std::array pair = {*data_of(expected), event.value};
         const Datum::Items items =
             builder_.log().store->keep(Datum::Items(pair.data(), pair.size()));
         event.value = {Datum::Kind::list, event.line, event.column, 0, {}, items};
@@ -259,6 +267,7 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
             builder_.ignore({Ignored::Kind::field, "result"}, end.line);
     }
     // A blank result must not replace a value that the record has in another field.
+    result = data_of(result);
     if (may_be_read && result != nullptr && (is_given(result) || is_blank(end.value))) {
         end.value = *result;
         end.has_value = true;

@@ -14,6 +14,8 @@ namespace whitewater::linearizability {
 struct HistoryConventions {
     const Renamings& renamings;
     std::optional<bool> has_dates{};  // false: they are numbers; nullopt: none was read yet
+    bool keeps_spaces = false;        // true: those spaces of CSV cells that are no padding count
+    bool has_spaces = false;          // true once a CSV cell has had such spaces
 };
 
 // Turns each record into one event or, if it has a start, into the two events of an operation.
@@ -27,7 +29,12 @@ class RecordReader {
     // caller must read all files again.
     std::optional<Diagnostic> take(const Datum& map);
 
+    // Gives other texts for some cells of the next CSV rows. Each replaces the cell in its column,
+    // but only if that is a key or a value.
+    void replace_data(std::vector<Datum> cells) { replacements_ = std::move(cells); }
+
   private:
+    const Datum* data_of(const Datum* cell) const;
     std::optional<Diagnostic> take_event(LoggedEvent& event);
     std::optional<Diagnostic> take_operation(LoggedEvent& call, const Datum& start);
     std::optional<Diagnostic> take_outcome(LoggedEvent& end);
@@ -40,6 +47,7 @@ class RecordReader {
     LogBuilder& builder_;
     HistoryConventions& dialect_;
     FieldFinder record_;
+    std::vector<Datum> replacements_;
 };
 
 // Returns true if one of the first lines is the header of a table with a column of operations.

@@ -18,6 +18,7 @@
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
 #include "tools/whitewater/recordings/histories/spellings.hpp"
 #include "tools/whitewater/recordings/histories/timeline_html.hpp"
+#include "tools/whitewater/recordings/histories/trimmed_spaces.hpp"
 #include "tools/whitewater/recordings/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -54,6 +55,7 @@ struct HistoryResult {
     LogVerdict judged;
     std::vector<linearizability::Omission> doubts;
     TimeDefects times;
+    std::string spaces_note{};
 
     // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
@@ -68,11 +70,13 @@ struct HistoryResult {
         return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
     }
 
-    // Returns the sentences about the times. A violation stands even if they give no order.
+    // Returns the sentences about the times and about trimmed spaces. A violation stands even if
+    // the times give no order.
     std::vector<std::string> notes() const {
         std::vector<std::string> sentences = times.notes;
         if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
             sentences.insert(sentences.begin(), times.why_orderless);
+        if (!spaces_note.empty()) sentences.push_back(spaces_note);
         return sentences;
     }
 };
@@ -238,8 +242,8 @@ bool try_exact_spelling(const Log& exact, const LogVerdict& verdict,
 }
 
 // Finds the input that could make the verdict in `result` wrong: what the reader ignored, rounded
-// times, values with two spellings, and unknown fields. `log` is the history of `result`, and
-// `exact` is its copy in which the spellings still differ, if it has any.
+// times, values with two spellings, unknown fields, and trimmed spaces. `log` is the history of
+// `result`, and `exact` is its copy in which the spellings still differ, if it has any.
 void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOptions& options,
                 HistoryResult& result) {
     const LogVerdict& verdict = result.judged;
@@ -252,6 +256,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
         if (is_exact_undecided && doubt.name == "spelling")
             doubt.why = "may decide the verdict, and --budget was too small to try --exact";
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
+    if (log.with_spaces) result.spaces_note = trimmed_spaces_note(log, verdict, options);
 }
 
 }  // namespace
