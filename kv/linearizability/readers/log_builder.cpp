@@ -188,18 +188,21 @@ std::string LogBuilder::line_text(int line) const {
 // The key and the value of an operation are those of its call, whatever its end says.
 void LogBuilder::note_contradictions(const LoggedEvent& end, const Logged& operation) {
     const bool is_ours = log_.format == Format::json_lines;
-    const auto doubt = [&](std::string_view name, std::string_view why) {
-        ignore({Ignored::Kind::field, name, Doubt::of_any_verdict, why}, end.line);
+    const auto doubt = [&](std::string_view field, std::string_view role, std::string_view why) {
+        const std::string_view name = field.empty() ? role : field;
+        ignore({Ignored::Kind::field, name, Doubt::of_any_verdict, why, role}, end.line);
     };
-    if (end.has_key && !operation.has_key) doubt(is_ours ? "k" : "key", "is missing in the call");
+    if (end.has_key && !operation.has_key)
+        doubt(end.key_field, is_ours ? "k" : "key", "is missing in the call");
     const bool is_false = end.value.kind == Datum::Kind::boolean && end.value.integer == 0;
     if (is_false && operation.f == "cas" && !end.is_mismatch)
-        doubt(is_ours ? "v" : "value", "is false, which may mean that the cas had no effect");
+        doubt(end.value_field, is_ours ? "v" : "value",
+              "is false, which may mean that the cas had no effect");
     if (is_ours || end.value.kind != operation.argument.kind) return;
     const std::string_view f = operation.f;
     const bool writes = f == "write" || f == "put" || f == "enqueue" || f == "push";
     if (writes && !is_same_value(end.value, operation.argument))
-        doubt("value", "differs from that of the call");
+        doubt(end.value_field, "value", "differs from that of the call");
 }
 
 void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& operation) {

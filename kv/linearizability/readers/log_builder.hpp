@@ -34,6 +34,9 @@ struct LoggedEvent {
     std::string time_rest{};            // the digits that `time` lacks; see ExactTime
     std::string_view time_text{};       // for messages; empty if `time` says it all
     Datum::Kind key_kind = Datum::Kind::text;
+    // What the file calls the fields with the key and the value; empty if it has the usual names.
+    std::string_view key_field{};
+    std::string_view value_field{};
 
     // Sets the key. A number keeps its spelling.
     void take_key(const Datum& datum, DataStore& store);

@@ -94,6 +94,8 @@ class JepsenMaps {
             event_.f = "txn";
         }
         if (fields.key != nullptr) event_.take_key(*fields.key, *builder_.log().store);
+        event_.key_field = name_of_field(fields.key);
+        event_.value_field = name_of_field(fields.value);
         Problem problem = builder_.add(event_);
         if (problem && is_anonymous_) problem->message += " (the events have no :process)";
         return problem;

@@ -14,14 +14,18 @@ enum class Doubt : std::uint8_t { none, of_violation, of_any_verdict };
 
 // A line, operation, or field of a history file that a reader doesn't use.
 struct Ignored {
-    enum class Kind : std::uint8_t { line, operation, field };
+    // With an assumption, nothing is left out, but what the file says could have another meaning.
+    enum class Kind : std::uint8_t { line, operation, field, assumption };
 
     Kind kind = Kind::line;
-    std::string_view name;  // of the field, or of this sort of line or operation
+    std::string_view name;  // of the field, or of this sort of line, operation, or assumption
     Doubt doubt = Doubt::none;
     // Why ignoring it could make the verdict wrong, such as "may be the outcome".
     // REQUIRES: it is a string literal.
     std::string_view why{};
+    // Our own name for a field that the file may call otherwise. --ignore accepts both.
+    // REQUIRES: it is a string literal.
+    std::string_view role{};
 };
 
 // How often a reader has ignored the same thing, and where it did so first.
@@ -33,6 +37,7 @@ struct Omission {
     std::uint64_t count = 0;
     std::string file;  // the place of the first occurrence, with `line`
     int line = 0;
+    std::string_view role{};
 };
 
 // Everything that the readers of one history have ignored.

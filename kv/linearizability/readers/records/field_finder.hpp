@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <initializer_list>
+#include <iterator>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -30,6 +31,12 @@ bool is_blank(const Datum& value);
 
 // Returns the value that a word of CSV or logfmt stands for: nil, a boolean, a number, or a text.
 Datum datum_of_word(std::string_view word, int line, std::size_t column);
+
+// Returns the name of a field, which stands before its value, or "" for nullptr.
+// REQUIRES: `value` points to a value among the items of a map.
+inline std::string_view name_of_field(const Datum* value) {
+    return value == nullptr ? std::string_view() : std::prev(value)->text;
+}
 
 // Looks up the fields of one JSON object or CSV row, including nested ones, and remembers which
 // were used. The object must outlive the lookups.

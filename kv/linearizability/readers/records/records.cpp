@@ -85,6 +85,8 @@ void RecordReader::take_argument(LoggedEvent& event) {
     if (key == nullptr) key = record_.take({"input.key", "key"});
     if (value == nullptr) value = record_.take({"input.value"});
     if (value == nullptr) value = record_.take({"input"}, FieldFinder::Reach::home);
+    event.key_field = name_of_field(key);
+    event.value_field = name_of_field(value);
     key = data_of(key);
     if (key != nullptr && !key->is_nil()) event.take_key(*key, *builder_.log().store);
     // With --field group=NAME, the key includes the Raft group. We never guess that field, because
@@ -216,18 +218,19 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
             error->is_word() ? type_of(*error) : std::nullopt;
         end.type = type_in_error == EventType::ok ? EventType::ok : EventType::info;
         if (!type_in_error && (is_read_operation(end.f) || is_given(outcome)))
-            builder_.ignore({Ignored::Kind::field, "error", Doubt::of_any_verdict,
-                             "may be an answer, such as a missing key (--field ok=TEXT)"},
+            builder_.ignore({Ignored::Kind::field, name_of_field(error), Doubt::of_any_verdict,
+                             "may be an answer, such as a missing key (--field ok=TEXT)", "error"},
                             end.line);
     }
     if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
         standard_name_of(*outcome, dialect_.renamings, event_type) == "false")
-        builder_.ignore({Ignored::Kind::field, "false", Doubt::of_any_verdict,
-                         "may be a timeout (--field info=false), a missing key (ok=false), or a "
-                         "cas that found another value (ok=false,swapped=NAME)"},
+        builder_.ignore({Ignored::Kind::assumption, "false", Doubt::of_any_verdict,
+                         "has the outcome false, which may be a timeout (--field info=false), a "
+                         "missing key (ok=false), or a cas that found another value "
+                         "(ok=false,swapped=NAME)"},
                         end.line);
     else if (end.type == EventType::info)
-        builder_.ignore({Ignored::Kind::field, "unknown outcome"}, end.line);
+        builder_.ignore({Ignored::Kind::assumption, "unknown outcome"}, end.line);
     return std::nullopt;
 }
 
@@ -260,16 +263,16 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         const bool may_be_outcome =
             as_outcome && (may_be_read ? result->is_word() : as_outcome != EventType::ok);
         if (may_be_outcome)
-            builder_.ignore({Ignored::Kind::field, "result", Doubt::of_violation,
-                             "may be the outcome (--field outcome=NAME)"},
+            builder_.ignore({Ignored::Kind::field, name_of_field(result), Doubt::of_violation,
+                             "may be the outcome (--field outcome=NAME)", "result"},
                             end.line);
         else if (!may_be_read)
-            builder_.ignore({Ignored::Kind::field, "result"}, end.line);
+            builder_.ignore({Ignored::Kind::field, name_of_field(result)}, end.line);
     }
     // A blank result must not replace a value that the record has in another field.
-    result = data_of(result);
-    if (may_be_read && result != nullptr && (is_given(result) || is_blank(end.value))) {
-        end.value = *result;
+    if (may_be_read && result != nullptr && (is_given(data_of(result)) || is_blank(end.value))) {
+        end.value = *data_of(result);
+        end.value_field = name_of_field(result);
         end.has_value = true;
     }
     // Go and CSV write a missing value as an empty one.

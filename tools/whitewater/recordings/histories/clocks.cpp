@@ -137,7 +137,7 @@ void add_rounding(const Log& log, TimeDefects& defects) {
     if (rounded && has_exact_time) {
         const Place place = log.place_of(rounded->line);
         defects.partial_rounding = {
-            .kind = linearizability::Ignored::Kind::line,
+            .kind = linearizability::Ignored::Kind::assumption,
             .name = std::string(rounded_times),
             .doubt = linearizability::Doubt::of_any_verdict,
             .why =

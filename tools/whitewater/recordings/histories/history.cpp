@@ -104,8 +104,10 @@ void print_headline(const HistoryResult& result) {
     const std::string subject = fmt::format(
         "{}  {}, model {}", log.file, counted(log.operations.size(), "operation"), verdict.model);
     if (!result.doubts.empty())
-        print_out("undecided         {}  {} as read, but something was ignored\n", subject,
-                  name_for_history(result.as_read()));
+        print_out("undecided         {}  {} as read, but something was {}\n", subject,
+                  name_for_history(result.as_read()),
+                  result.doubts[0].kind == linearizability::Ignored::Kind::assumption ? "assumed"
+                                                                                      : "ignored");
     else if (!has_ending(log, linearizability::Ending::ok) &&
              result.verdict() == scenarios::Verdict::vacuous)
         print_out("nothing to check  {}  no operation succeeded\n", log.file);

@@ -17,7 +17,8 @@ using namespace linearizability;
 
 namespace {
 
-constexpr std::array<const char*, 3> kinds_of_omissions = {"line", "operation", "field"};
+constexpr std::array<const char*, 4> kinds_of_omissions = {"line", "operation", "field",
+                                                           "assumption"};
 
 const char* kind_of(const Omission& omission) {
     return kinds_of_omissions[static_cast<std::size_t>(omission.kind)];
@@ -35,20 +36,37 @@ std::string first_place(const Log& log, const Omission& omission) {
                        omission.file == log.file ? "" : " of " + omission.file);
 }
 
+// Returns true if the omission's name is one of our words, and not a word of the file.
+bool has_our_name(const Omission& omission) {
+    return omission.kind == Ignored::Kind::line || omission.kind == Ignored::Kind::assumption;
+}
+
 // Returns "'node' in line 1", or "line 7, cut-off".
 std::string first_text(const Log& log, const Omission& omission) {
     constexpr std::size_t longest = 60;
     const std::string_view name = utf8_prefix(omission.name, longest);
-    if (omission.kind == Ignored::Kind::line)
-        return fmt::format("{}, {}", first_place(log, omission), name);
+    if (has_our_name(omission)) return fmt::format("{}, {}", first_place(log, omission), name);
     return fmt::format("'{}' in {}", name, first_place(log, omission));
+}
+
+// Returns "2 fields (first: 'node' in line 1)", or "" if the log has no omission of this kind.
+std::string count_text(const Log& log, Ignored::Kind kind) {
+    for (const Omission& first : log.omissions.all())
+        if (first.kind == kind)
+            return fmt::format("{} (first: {})",
+                               counted(count_of_kind(log, kind_of(first)), kind_of(first)),
+                               first_text(log, first));
+    return "";
 }
 
 }  // namespace
 
 bool is_named_in(const std::vector<std::string>& names, const Omission& omission) {
     return std::any_of(names.begin(), names.end(), [&omission](const std::string& name) {
-        return name == omission.name || name == ':' + omission.name;
+        const auto is = [&name](std::string_view known) {
+            return name == known || name == ':' + std::string(known);
+        };
+        return is(omission.name) || (!omission.role.empty() && is(omission.role));
     });
 }
 
@@ -64,33 +82,28 @@ std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
 }
 
 // Returns the line that tells the user how the file was read: its format, and how many lines,
-// operations, and fields were ignored, each with the first example.
+// operations, and fields were ignored or assumptions made, each with the first example.
 std::string format_and_ignored_text(const Log& log) {
-    const std::vector<Omission>& omissions = log.omissions.all();
     std::string ignored;
-    for (const char* kind : kinds_of_omissions) {
-        const auto first =
-            std::find_if(omissions.begin(), omissions.end(), [kind](const Omission& omission) {
-                return kind_of(omission) == std::string_view(kind);
-            });
-        if (first == omissions.end()) continue;
-        ignored += fmt::format("{}{} (first: {})", ignored.empty() ? "" : ", ",
-                               counted(count_of_kind(log, kind), kind), first_text(log, *first));
-    }
+    for (const auto kind : {Ignored::Kind::line, Ignored::Kind::operation, Ignored::Kind::field})
+        if (const std::string count = count_text(log, kind); !count.empty())
+            ignored += (ignored.empty() ? "" : ", ") + count;
+    const std::string assumed = count_text(log, Ignored::Kind::assumption);
     const bool is_jepsen_log = log.format == Format::etcd;
-    return fmt::format("read as {}; ignored {}", is_jepsen_log ? "Jepsen's log" : log.format_name(),
-                       ignored.empty() ? "nothing" : ignored);
+    return fmt::format(
+        "read as {}; ignored {}{}", is_jepsen_log ? "Jepsen's log" : log.format_name(),
+        ignored.empty() ? "nothing" : ignored, assumed.empty() ? "" : "; made " + assumed);
 }
 
 std::string doubt_text(const Log& log, const Omission& doubt) {
-    const bool is_line = doubt.kind == Ignored::Kind::line;
     return fmt::format("{} {}; if it doesn't matter, add --ignore {}",
-                       is_line ? first_place(log, doubt) : first_text(log, doubt), doubt.why,
-                       as_argument(doubt.name));
+                       has_our_name(doubt) ? first_place(log, doubt) : first_text(log, doubt),
+                       doubt.why, as_argument(doubt.name));
 }
 
 // Builds the field "ignored" of the JSON output: how many lines, operations, and fields the reader
-// left out, and where each name first occurs. "matters" marks those that are among `doubts`.
+// left out, how many assumptions it made, and where each name first occurs. "matters" marks those
+// that are among `doubts`.
 nlohmann::ordered_json ignored_json(const Log& log, const std::vector<Omission>& doubts) {
     nlohmann::ordered_json ignored;
     for (const char* kind : kinds_of_omissions)

@@ -24,7 +24,7 @@ std::string format_and_ignored_text(const linearizability::Log& log);
 // Returns "'value' in line 4 may be what the operation read; if it isn't, add --ignore value".
 std::string doubt_text(const linearizability::Log& log, const linearizability::Omission& doubt);
 
-// Returns an object with the counts of lines, operations, and fields, and the first of each name.
+// Returns an object with the count of each kind of omission, and the first of each name.
 nlohmann::ordered_json ignored_json(const linearizability::Log& log,
                                     const std::vector<linearizability::Omission>& doubts);
 
