@@ -25,7 +25,9 @@ chmod -R u+w .
 mkdir out bin
 ln -s "$program" bin/whitewater
 PATH=$copy/bin:$PATH
-cc -shared -fPIC -I programs/c -o solo.so programs/c/adapter.c || exit 2
+if [[ -f programs/c/adapter.c ]]; then
+    cc -shared -fPIC -I programs/c -o solo.so programs/c/adapter.c || exit 2
+fi
 
 # Puts Go on the PATH if this part is chosen, or skips the test.
 needs_go_for() { # PART
@@ -37,6 +39,10 @@ needs_go_for() { # PART
 }
 
 sum() { sha256sum | cut -c 1-16; }
+checksums() { # FOLDER...
+    local file
+    find "$@" -type f | while read -r file; do echo "$file $(sum < "$file")"; done
+}
 
 # Prints the exit code of a command, and the command. Its output stays in out/last.
 code() {
@@ -44,6 +50,9 @@ code() {
     echo "exit $? of $*"
 }
 said() { jq -r "$@" "$copy/out/last"; }
+id_said() { grep -ohE '^  id: .*' "$copy/out/last" | head -n 1 | sed "s|^|$1:|"; }
+# shellcheck disable=SC2016 # this is a variable of jq
+failures() { said --arg subject "$1" '.failures[] | "\($subject): \(.status) \(.id)"'; }
 
 # Prints the name and the type of each field in out/last.
 fields() { # NAME
@@ -53,14 +62,23 @@ fields() { # NAME
 }
 
 # Prints what a trace contains. Events may gain fields, so only those of event_fields.txt count.
-content() { # TRACE
+# FILTER is a program of jq that changes each event first.
+content() { # TRACE [FILTER]
     code trace "$1" --to jsonl
     head -n 1 out/last | jq -r --arg of "$1" \
         '"\($of): \(.seed) \(.events) \(.fingerprint) \(.verdict) \(.raft) \([.findings[]?.id])"'
     echo "$1: scenario $(head -n 1 out/last | jq .scenario | sum)"
     echo "$1: events $(tail -n +2 out/last | jq -cS --rawfile old event_fields.txt \
-        '($old | split("\n") | INDEX(.)) as $is | walk(objects |= with_entries(select($is[.key])))' |
-        sum)"
+        "${2:-.}"' | ($old | split("\n") | INDEX(.)) as $is |
+            walk(objects |= with_entries(select($is[.key])))' | sum)"
+}
+
+# The part for options.txt.
+options() {
+    local words
+    code run --no-such-option --help # with --help, a command only reads its options
+    # shellcheck disable=SC2086
+    while read -r words; do code $words --help; done < options.txt
 }
 
 # Runs the parts that the command line names, or else these, and compares their facts.
