@@ -21,7 +21,8 @@ target_compile_definitions(on_linux PRIVATE ON_LINUX)
 
 # The probes of calls/compare are compiled once for both of its programs.
 add_library(probes OBJECT calls/probes.cpp calls/descriptors.cpp calls/disk.cpp calls/files.cpp
-  calls/names.cpp calls/process.cpp calls/sockets.cpp calls/threads.cpp calls/waiting.cpp)
+  calls/names.cpp calls/open_files.cpp calls/options.cpp calls/process.cpp calls/sockets.cpp
+  calls/threads.cpp calls/waiting.cpp)
 set_target_properties(probes PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
 add_executable(calls_on_linux calls/on_linux.cpp)
 whitewater_add_adapter(calls_in_kit THREADS calls/in_kit.cpp)

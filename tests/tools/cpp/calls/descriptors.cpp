@@ -9,6 +9,7 @@
 #include <sys/uio.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <thread>
 #include <vector>
 
@@ -199,8 +200,23 @@ PROBE(duplicate_to_a_number) {
     seen.result(dup2(eventfd(0, 0), 20));
 }
 
+// No signal is sent unless a descriptor has both O_ASYNC and an owner.
+PROBE(half_of_a_signal_for_input) {
+    const int flagged = new_socket(), owned = new_socket();
+    int is_on = 1;
+    seen.result(ioctl(flagged, FIOASYNC, &is_on));
+    seen.result(fcntl(flagged, F_GETFL));
+    seen.result(fcntl(owned, F_GETOWN));
+    seen.result(fcntl(owned, F_SETOWN, getpid()));
+    seen.fact(fcntl(owned, F_GETOWN) == getpid());
+    seen.result(fcntl(owned, F_SETSIG, SIGUSR1));
+    seen.result(fcntl(owned, F_GETSIG));
+}
+
 PROBE(signal_for_input) {
-    seen.result(fcntl(Pipe().reader, F_SETFL, O_ASYNC));
+    const int owned = new_socket();
+    fcntl(owned, F_SETOWN, getpid());
+    seen.result(fcntl(owned, F_SETFL, O_ASYNC));
 }
 
 PROBE(write_from_null) {

@@ -2,6 +2,7 @@
 // disk.
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
 #include <unistd.h>
@@ -39,9 +40,7 @@ std::string tree_below(const fs::path& folder) {
 }
 
 long links_of(int file) {
-    struct stat status {};
-    fstat(file, &status);
-    return static_cast<long>(status.st_nlink);
+    return static_cast<long>(status_of(file).st_nlink);
 }
 
 }  // namespace
@@ -141,12 +140,53 @@ PROBE(sizes_in_advance) {
     seen.text(static_cast<const char*>(mapped));
 }
 
+PROBE(occupied_blocks) {
+    constexpr long mebibyte = 1 << 20;
+    const int file = make_file("sparse", "");
+    const auto note_mebibytes = [&] { seen.result(status_of(file).st_blocks * 512 / mebibyte); };
+    fallocate(file, FALLOC_FL_KEEP_SIZE, 0, 2 * mebibyte);
+    note_mebibytes();
+    fallocate(file, 0, mebibyte, 2 * mebibyte);
+    note_mebibytes();
+    ftruncate(file, mebibyte);
+    note_mebibytes();
+    pwrite(file, "x", 1, 3 * mebibyte);
+    note_mebibytes();
+    ftruncate(file, 0);
+    note_mebibytes();
+}
+
+PROBE(copies_of_ranges) {
+    const int source = make_file("copied", "abcdef"), target = make_file("pasted", "");
+    off_t from = 1, to = 4;
+    seen.result(copy_file_range(source, &from, target, nullptr, 2, 0));
+    seen.result(copy_file_range(source, &from, target, &to, SIZE_MAX / 4, 0));
+    seen.result(from * 10 + to);
+    seen.result(copy_file_range(source, nullptr, target, nullptr, 1, 0));
+    lseek(source, 0, SEEK_SET);
+    seen.result(sendfile(target, source, nullptr, 1));
+    const Connected ends;
+    seen.result(sendfile(ends.client, source, nullptr, 99));
+    seen.text(read_text(ends.server));
+    seen.text(bytes_in("pasted"));
+    from = 0, to = 1;
+    seen.result(copy_file_range(source, &from, source, &to, 3, 0));
+    seen.result(copy_file_range(source, &from, ends.client, nullptr, 1, 0));
+    const int appending = open("pasted", O_WRONLY | O_APPEND);
+    seen.result(copy_file_range(source, &from, appending, nullptr, 1, 0));
+    seen.result(sendfile(appending, source, &from, 1));
+    seen.result(sendfile(target, appending, &from, 1));
+}
+
 PROBE(disk_links) {
     const int file = make_file("original", "1");
     seen.result(link("original", "second"));
     seen.result(link("original", "second"));
     seen.result(link("missing", "third"));
     seen.result(link("given", "third"));
+    seen.result(link("original", "third/"));
+    seen.result(link("original", "second/"));
+    seen.result(link("original/", "third"));
     seen.result(links_of(file));
     seen.result(rename("original", "second"));
     seen.result(unlink("original"));
@@ -188,6 +228,32 @@ PROBE(disk_names) {
     seen.result(rmdir("gone"));
     seen.result(mkdirat(gone, "inner", 0700));
     seen.result(fsync(gone));
+}
+
+PROBE(disk_time_of_folder) {
+    mkdir("dated", 0700);
+    const fs::file_time_type before = fs::last_write_time("dated");
+    usleep(20'000);
+    make_file("dated/file", "");
+    seen.fact(fs::last_write_time("dated") > before);
+}
+
+PROBE(disk_permissions) {
+    fchmod(make_file("forbidden", ""), 0400);
+    seen.success(open("forbidden", O_WRONLY));
+}
+
+PROBE(disk_direct_alignment) {
+    seen.result(write(open("direct", O_WRONLY | O_CREAT | O_DIRECT, 0600), "x", 1));
+}
+
+PROBE(disk_file_without_a_name) {
+    seen.success(open(".", O_TMPFILE | O_RDWR, 0600));
+}
+
+PROBE(disk_mapping_made_writable) {
+    const int file = make_file("protected", "x");
+    seen.result(mprotect(mmap(nullptr, 1, PROT_READ, MAP_SHARED, file, 0), 1, PROT_WRITE));
 }
 
 }  // namespace probes

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <atomic>
+#include <climits>
 #include <cstdio>
 #include <cstdlib>
 #include <set>
@@ -64,6 +65,12 @@ PROBE(path_errors) {
     seen.result(rmdir("plain"));
     seen.result(rename("plain", "given"));
     seen.result(rename("missing", "other"));
+    seen.result(access("plain", 8));
+    seen.result(access(std::string(300, 'x').c_str(), F_OK));
+    seen.result(access(std::string(5'000, '/').c_str(), F_OK));
+    struct stat status {};
+    seen.result(fstatat(AT_FDCWD, "", &status, AT_EMPTY_PATH));
+    seen.result(fstatat(AT_FDCWD, "plain", &status, 1));
 }
 
 PROBE(slashes_and_dots) {
@@ -73,8 +80,14 @@ PROBE(slashes_and_dots) {
         seen.success(open(path, O_RDONLY));
     seen.result(open("new/", O_CREAT, 0600));
     seen.result(unlink("leaf/"));
-    seen.result(rmdir("branch/."));
-    seen.result(rmdir("branch/"));
+    seen.result(open("leaf/", O_CREAT, 0600));
+    seen.result(mkdir("leaf/", 0700));
+    seen.result(rename("leaf", "new/"));
+    seen.result(rename("leaf/", "new"));
+    seen.result(rename("branch/.", "new"));
+    for (const char* path : {".", "branch/.", "branch/./", "branch/.."}) seen.result(rmdir(path));
+    seen.result(rename("branch", "twig/"));
+    seen.result(rmdir("twig/"));
 }
 
 PROBE(positions_and_sizes) {
@@ -91,6 +104,7 @@ PROBE(positions_and_sizes) {
     seen.result(status.st_mode);
     seen.result(access("sized", R_OK | W_OK));
     seen.result(unlink("sized"));
+    seen.result(static_cast<long>(status_of(file).st_nlink));
     lseek(file, 0, SEEK_SET);
     seen.text(read_text(file));
 }
@@ -127,6 +141,10 @@ PROBE(temporary_files) {
     std::FILE* const nameless = std::tmpfile();
     seen.result(std::fputc('x', nameless));
     seen.result(std::fclose(nameless));
+    const int direct = open(P_tmpdir, O_TMPFILE | O_RDWR, 0600);
+    seen.result(write(direct, "x", 1));
+    seen.result(static_cast<long>(status_of(direct).st_nlink));
+    seen.result(open(P_tmpdir, O_TMPFILE | O_RDONLY, 0600));
 }
 
 PROBE(locks_of_files) {
@@ -138,11 +156,6 @@ PROBE(locks_of_files) {
     seen.result(flock(second, LOCK_SH | LOCK_NB));
     seen.result(flock(first, 0));
     seen.result(flock(open(".", O_RDONLY), LOCK_SH));
-    struct flock whole {};
-    whole.l_type = F_WRLCK;
-    seen.result(fcntl(first, F_SETLK, &whole));
-    seen.result(fcntl(second, F_GETLK, &whole));
-    seen.fact(whole.l_type == F_UNLCK);
 }
 
 PROBE(lock_waits_for_a_close) {
@@ -163,6 +176,26 @@ PROBE(devices) {
     seen.result(write(open("/dev/null", O_WRONLY | O_CREAT | O_TRUNC, 0600), "x", 1));
     seen.text(content_of("/dev/null"));
     seen.result(static_cast<long>(content_of("/dev/urandom").size()));
+    seen.result(write(open("/dev/urandom", O_WRONLY), "x", 1));
+    seen.result(write(open("/dev/full", O_WRONLY), "x", 1));
+    seen.result(fsync(open("/dev/null", O_WRONLY)));
+}
+
+// The kit's own descriptors have other numbers than the server's.
+PROBE(links_to_descriptors) {
+    const std::string link = "/proc/self/fd/" + std::to_string(make_file("linked", "abc"));
+    std::string target(PATH_MAX, ' ');
+    target.resize(std::max(0L, readlink(link.c_str(), target.data(), target.size())));
+    seen.text(content_of(target.c_str()));
+    seen.text(content_of(link.c_str()));
+    const std::string in_folder = "/dev/fd/" + std::to_string(open(".", O_PATH)) + "/linked";
+    seen.text(content_of(in_folder.c_str()));
+    seen.result(access("/dev/fd/20", F_OK));
+}
+
+// /dev/fd is a link to a folder in /proc, which has "status" beside it.
+PROBE(parent_of_symbolic_link) {
+    seen.result(access("/dev/fd/../status", F_OK));
 }
 
 // `compare` holds this lock.
@@ -179,8 +212,10 @@ PROBE(writable_mapping) {
     seen.fact(mmap(nullptr, 1, PROT_WRITE, MAP_SHARED, file, 0) != MAP_FAILED);
 }
 
+// No crash touches this file, even if the server has a disk.
 PROBE(mapping_made_writable) {
-    const int file = make_file("protected", "x");
+    const int file = open(P_tmpdir, O_TMPFILE | O_RDWR, 0600);
+    write(file, "x", 1);
     seen.result(mprotect(mmap(nullptr, 1, PROT_READ, MAP_SHARED, file, 0), 1, PROT_WRITE));
 }
 

@@ -73,6 +73,12 @@ std::string content_of(const char* path) {
     return file < 0 ? "missing" : read_text(file);
 }
 
+struct stat status_of(int descriptor) {
+    struct stat status {};
+    fstat(descriptor, &status);
+    return status;
+}
+
 sockaddr_in loopback(int port) {
     return {AF_INET, htons(static_cast<in_port_t>(port)), {htonl(INADDR_LOOPBACK)}, {}};
 }

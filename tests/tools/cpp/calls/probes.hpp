@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <netinet/in.h>
+#include <sys/stat.h>
 
 #include <string>
 #include <string_view>
@@ -45,6 +46,7 @@ std::string read_text(int descriptor, std::size_t size = 64);
 // Returns a descriptor for reading and writing, at the end of the content.
 int make_file(const char* path, std::string_view content, int folder = AT_FDCWD);
 std::string content_of(const char* path);
+struct stat status_of(int descriptor);
 
 // A listener at a free port of the loopback, and both ends of one connection to it.
 struct Connected {

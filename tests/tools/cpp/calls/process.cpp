@@ -1,6 +1,7 @@
 // Probes signals, clocks, and what a process learns about its machine.
 #include <poll.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>
@@ -35,6 +36,12 @@ bool is_blocked(int signal) {
     sigset_t blocked;
     pthread_sigmask(SIG_BLOCK, nullptr, &blocked);
     return sigismember(&blocked, signal) == 1;
+}
+
+constexpr std::size_t page = 4'096;
+
+void* map_pages(std::size_t count) {
+    return mmap(nullptr, count * page, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 }
 
 }  // namespace
@@ -142,8 +149,30 @@ PROBE(used_resources) {
 }
 
 PROBE(grow_a_mapping) {
-    void* const small = mmap(nullptr, 4'096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-    seen.success(reinterpret_cast<long>(mremap(small, 4'096, 8'192, MREMAP_MAYMOVE)));
+    auto* const small = static_cast<char*>(map_pages(1));
+    *small = 'x';
+    seen.text(static_cast<char*>(mremap(small, page, 99 * page, MREMAP_MAYMOVE)));
+}
+
+PROBE(grow_a_mapping_in_place) {
+    void* const mapping = map_pages(2);
+    mremap(mapping, 2 * page, page, 0);
+    seen.success(reinterpret_cast<long>(mremap(mapping, page, 2 * page, 0)));
+}
+
+PROBE(settings_of_the_process) {
+    for (const int option : {PR_GET_KEEPCAPS, PR_GET_DUMPABLE}) seen.result(prctl(option));
+    seen.result(prctl(PR_SET_KEEPCAPS, 1L));
+    seen.result(prctl(PR_GET_KEEPCAPS));
+    seen.result(prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L));
+    seen.result(prctl(PR_SET_CHILD_SUBREAPER, 1L));
+    int is_reaper = 0;
+    prctl(PR_GET_CHILD_SUBREAPER, &is_reaper);
+    seen.result(is_reaper);
+}
+
+PROBE(asynchronous_ring) {
+    seen.result(syscall(SYS_io_uring_setup, 0, nullptr));
 }
 
 PROBE(child_process) {

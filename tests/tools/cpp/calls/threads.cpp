@@ -1,6 +1,9 @@
 // Probes correct uses of POSIX threads.
+#include <linux/futex.h>
 #include <pthread.h>
 #include <semaphore.h>
+#include <sys/epoll.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include <atomic>
@@ -264,9 +267,41 @@ PROBE(names_of_threads) {
     seen.text(name);
 }
 
-PROBE(cancel) {
+PROBE(futex_with_bits) {
+    std::atomic<int> word = 0;
+    const auto use_futex = [&word](int operation, int value, int bits) {
+        return syscall(SYS_futex, &word, operation, value, nullptr, nullptr, bits);
+    };
+    std::thread waiter([&] { use_futex(FUTEX_WAIT_BITSET, 0, 0b01); });
+    long woken_by_other_bit = 0;
+    do {
+        usleep(1'000);
+        woken_by_other_bit += use_futex(FUTEX_WAKE_BITSET, 1, 0b10);
+    } while (use_futex(FUTEX_WAKE_BITSET, 1, 0b11) + woken_by_other_bit == 0);
+    waiter.join();
+    seen.result(woken_by_other_bit);
+    seen.result(use_futex(FUTEX_WAKE_BITSET, 1, 0));
+}
+
+PROBE(cancel_a_running_thread) {
+    const auto run = [](void* /*unused*/) -> void* {
+        for (;; sched_yield()) pthread_testcancel();
+    };
     pthread_t thread;
-    pthread_create(&thread, nullptr, sleep_briefly, nullptr);
+    pthread_create(&thread, nullptr, run, nullptr);
+    seen.error(pthread_cancel(thread));
+    void* value = nullptr;
+    pthread_join(thread, &value);
+    seen.fact(value == PTHREAD_CANCELED);
+}
+
+PROBE(cancel) {
+    const auto run = [](void* /*unused*/) -> void* {
+        for (epoll_event event{};;) epoll_wait(epoll_create1(0), &event, 1, -1);
+    };
+    pthread_t thread;
+    pthread_create(&thread, nullptr, run, nullptr);
+    usleep(20'000);
     seen.error(pthread_cancel(thread));
     seen.error(pthread_join(thread, nullptr));
 }

@@ -27,6 +27,9 @@ class Descriptor {
     virtual Instant due() const { return never; }
     // Returns false for a file or a folder, which epoll rejects.
     virtual bool can_be_watched() const { return true; }
+    virtual bool is_tcp() const { return false; }
+    // Returns whether the server may change it through a shared mapping, which the kit can't see.
+    virtual bool allows_unseen_writes() const { return false; }
     // Returns the error with which a read of `size` bytes fails before it waits, or 0.
     virtual long check_read(std::size_t /*size*/) const { return 0; }
     // REQUIRES: it is ready for reading.
@@ -36,9 +39,14 @@ class Descriptor {
     virtual std::string_view input() const { return {}; }
     // Returns what fstat() tells.
     virtual struct stat status() const;
+    // Learns that one of its numbers was closed.
+    virtual void note_close() {}
     // Answers the calls that only this kind has.
     virtual std::optional<long> answer(const SystemCall& /*call*/) { return std::nullopt; }
 
+    bool can_read() const { return has_access(O_RDONLY) || has_access(O_RDWR); }
+    bool can_write() const { return has_access(O_WRONLY) || has_access(O_RDWR); }
+    bool has_access(int mode) const { return (flags & (O_ACCMODE | O_PATH)) == mode; }
     bool is_blocking() const { return (flags & O_NONBLOCK) == 0; }
     // Waits as a blocking call does. Returns false if the call must fail with EAGAIN.
     bool await_input() const;
@@ -49,6 +57,8 @@ class Descriptor {
     mode_t type = 0;                 // such as S_IFSOCK
     std::uint64_t longest_wait = 0;  // for input; 0: forever
     std::uint64_t changes = 1;       // for EPOLLET
+    f_owner_ex signal_receiver{};    // these two are only read back
+    int signal_for_input = 0;
 };
 
 // Gives it the lowest free number from `lowest` on. `flags` may have O_NONBLOCK and O_CLOEXEC.
@@ -59,8 +69,11 @@ inline bool has_unknown_flags(int flags) {
     return (flags & ~(O_NONBLOCK | O_CLOEXEC)) != 0;
 }
 
-// Returns null if the number isn't open.
+// Returns null if the number isn't open. As on Linux, one with O_PATH doesn't count as open.
 std::shared_ptr<Descriptor> descriptor_at(int number);
+
+// Does the same for the few calls that accept O_PATH, such as fstat.
+std::shared_ptr<Descriptor> descriptor_or_path_at(int number);
 
 // Blocks until any descriptor changes, or until the deadline.
 void await_change(Instant deadline);
@@ -79,6 +92,9 @@ long ask_descriptor(const SystemCall& call) {
     if (!descriptor) return -EBADF;
     return descriptor->answer(call).value_or(-error);
 }
+
+// Does the same for a call that Linux has for each kind, and refuses it for a kind that lacks it.
+long ask_file(const SystemCall& call);
 
 // These answer close, dup, fcntl, ioctl, and fstat.
 long close_descriptor(const SystemCall& call);

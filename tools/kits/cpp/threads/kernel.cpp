@@ -7,6 +7,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include <climits>
 #include <cstring>
 #include <threads/kernel.hpp>
 #include <whitewater/stacks.hpp>
@@ -80,6 +81,14 @@ void write_jump(char* function, FastCall target) {
 
 long call_kernel(const SystemCall& call) {
     return ww_call_kernel(&call);
+}
+
+std::string KernelDescriptor::target() const {
+    std::string found(PATH_MAX, '\0');
+    const long size = call_kernel(
+        {SYS_readlink, {as_argument(path().c_str()), as_argument(found.data()), PATH_MAX}});
+    found.resize(size < 0 ? 0 : static_cast<std::size_t>(size));
+    return found;
 }
 
 KernelDescriptor::~KernelDescriptor() {

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <csignal>
+#include <string>
 #include <string_view>
 
 namespace ww::threads {
@@ -38,6 +39,10 @@ class KernelDescriptor {
     ~KernelDescriptor();
 
     long number() const { return number_; }
+    // Returns a link to the file. Unlike a duplicate, opening that gives a new position and flags.
+    std::string path() const { return "/proc/self/fd/" + std::to_string(number_); }
+    // Returns the path at which the file lies now, or an empty one if the kernel doesn't tell.
+    std::string target() const;
 
   private:
     long number_;

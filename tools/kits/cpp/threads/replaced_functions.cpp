@@ -190,12 +190,6 @@ extern "C" {
     return call_in_library(original, __func__, thread, wanted, run, argument);
 }
 
-// The C library sends a signal only if the thread is within a call just then. So the trap alone
-// would refuse this with some seeds, and let the thread run on with others.
-[[gnu::weak]] int pthread_cancel(pthread_t /*thread*/) {
-    refuse_function(__func__);
-}
-
 [[gnu::weak]] int clock_gettime(clockid_t clock, timespec* reading) noexcept {
     scheduler().interrupt(__builtin_return_address(0));
     return without_trap({SYS_clock_gettime, {clock, as_argument(reading)}});
@@ -223,7 +217,13 @@ extern "C" {
 // use these names for their own functions. The linker doesn't look into an archive for a name that
 // has a weak definition, so the library's calls could end up here.
 [[gnu::weak]] int epoll_wait(int epoll, epoll_event* found, int most, int milliseconds) {
-    return without_trap({SYS_epoll_wait, {epoll, as_argument(found), most, milliseconds}});
+    // As in the C library, this makes pthread_cancel() send a signal instead of leaving a note.
+    int type = 0;
+    pthread_setcanceltype(PTHREAD_CANCEL_ASYNCHRONOUS, &type);
+    const int count =
+        without_trap({SYS_epoll_wait, {epoll, as_argument(found), most, milliseconds}});
+    pthread_setcanceltype(type, nullptr);
+    return count;
 }
 
 [[gnu::weak]] int epoll_ctl(int epoll, int operation, int watched, epoll_event* wanted) noexcept {

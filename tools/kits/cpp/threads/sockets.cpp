@@ -109,6 +109,7 @@ class Socket final : public PortHolder {
                (has_input_ended_ ? POLLIN | POLLRDHUP : 0) | (is_over ? POLLHUP : 0);
     }
 
+    bool is_tcp() const override { return !is_of_pair_; }
     long check_read(std::size_t /*size*/) const override { return is_listening ? -ENOTCONN : 0; }
 
     long read(char* bytes, std::size_t size) override {
@@ -194,8 +195,8 @@ long Socket::bind(const SystemCall& call) {
     Address address;
     if (const long error = read_address(call, address)) return error;
     const bool is_own = address.host == network_of_servers + network().self;
-    if (address.host != INADDR_ANY && !address.is_loopback() && !is_own) return -EADDRNOTAVAIL;
-    return claim_port(address);
+    const bool is_local = address.host == INADDR_ANY || address.is_loopback() || is_own;
+    return is_local || options.binds_to_any_host() ? claim_port(address) : -EADDRNOTAVAIL;
 }
 
 long Socket::listen() {
@@ -374,6 +375,7 @@ std::optional<long> Socket::answer(const SystemCall& call) {
             if (call.integer(1) != TIOCOUTQ) return std::nullopt;
             return *call.pointer<int>(2) = 0;  // no byte waits to be sent
         default:
+            options.check_transfer(call);
             return std::nullopt;
     }
 }
@@ -413,11 +415,14 @@ long make_socket(const SystemCall& call) {
         return install(std::make_shared<LocalSocket>(), call.integer(1));
     // Libraries try IPv6 first, and can do without, as on a kernel that lacks it.
     if (call.integer(0) == AF_INET6) return -EAFNOSUPPORT;
+    if (call.integer(0) <= AF_UNSPEC || call.integer(0) >= AF_MAX) return -EAFNOSUPPORT;
     if (call.integer(0) != AF_INET)
         refuse_call("for the family " + std::to_string(call.integer(0)));
     if (kind_of_socket(call) != SOCK_STREAM) refuse_call("for datagrams");
     if (call.integer(2) == IPPROTO_UDP) return -EPROTONOSUPPORT;
-    if (call.integer(2) != 0 && call.integer(2) != IPPROTO_TCP) refuse_call("for another protocol");
+    constexpr int multipath_tcp = 262;  // with one path, it is plain TCP
+    if (call.integer(2) != 0 && call.integer(2) != IPPROTO_TCP && call.integer(2) != multipath_tcp)
+        refuse_call("for another protocol");
     return install(std::make_shared<Socket>(), call.integer(1));
 }
 

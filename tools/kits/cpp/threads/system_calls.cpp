@@ -7,6 +7,7 @@
 
 #include <threads/calls/clocks.hpp>
 #include <threads/calls/console.hpp>
+#include <threads/calls/copies.hpp>
 #include <threads/calls/counters.hpp>
 #include <threads/calls/machine.hpp>
 #include <threads/calls/paths.hpp>
@@ -150,17 +151,20 @@ constexpr CallRow call_table[] = {
     {SYS_lseek, ask_descriptor<ESPIPE>},
     {SYS_ftruncate, ask_descriptor<EINVAL>},
     {SYS_fallocate, ask_descriptor<ESPIPE>},
-    {SYS_fchmod, ask_descriptor<EINVAL>},
-    {SYS_fchown, ask_descriptor<EINVAL>},
+    {SYS_fchmod, ask_file},
+    {SYS_fchown, ask_file},
     {SYS_fadvise64, ask_descriptor<ESPIPE>},
     {SYS_sync_file_range, ask_descriptor<ESPIPE>},
     {SYS_fsync, ask_descriptor<EINVAL>},
     {SYS_fdatasync, ask_descriptor<EINVAL>},
-    {SYS_flock, ask_descriptor<EINVAL>},
+    {SYS_flock, ask_file},
     {SYS_getdents64, ask_descriptor<ENOTDIR>},
+    {SYS_sendfile, send_file},
+    {SYS_copy_file_range, copy_between_files},
 
     // Memory
     {SYS_mmap, map_memory},
+    {SYS_mremap, remap_memory},
     {SYS_munmap, call_kernel},
     {SYS_madvise, call_kernel},
     {SYS_mprotect, protect_memory},
@@ -184,12 +188,9 @@ constexpr CallRow call_table[] = {
     {SYS_sysinfo, tell_memory},
     {SYS_uname, tell_name_of_machine},
 
-    // An older kernel lacks these, so their callers have another way.
+    // An older kernel lacks these. The C library has another way for the first two.
     {SYS_clone3, always<-ENOSYS>},
-    {SYS_mremap, always<-ENOSYS>},
-    {SYS_sendfile, always<-ENOSYS>},
-    {SYS_copy_file_range, always<-ENOSYS>},
-    {SYS_statx, always<-ENOSYS>},
+    {SYS_statx, describe_path_in_detail},
     {SYS_io_uring_setup, always<-ENOSYS>},
 };
 

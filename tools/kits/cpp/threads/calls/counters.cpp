@@ -140,8 +140,8 @@ long make_event_counter(const SystemCall& call) {
 
 long make_timer(const SystemCall& call) {
     const int clock = call.integer(0);
-    const bool is_known =
-        clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC || clock == CLOCK_BOOTTIME;
+    const bool is_known = clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC ||
+                          (clock >= CLOCK_BOOTTIME && clock <= CLOCK_BOOTTIME_ALARM);
     if (!is_known || has_unknown_flags(call.integer(1))) return -EINVAL;
     return install(std::make_shared<Timer>(clock), call.integer(1));
 }

@@ -8,6 +8,7 @@
 #include <threads/calls/machine.hpp>
 #include <threads/descriptor.hpp>
 #include <threads/endings.hpp>
+#include <utility>
 
 namespace ww::threads {
 
@@ -19,8 +20,14 @@ namespace {
 constexpr long first_address = 0x2000'0000'0000;
 long next_address = first_address;
 
-// The beginning and the end of each shared mapping of a file. Addresses are never used again. This
-// is null until there is one, because malloc() calls mprotect(), which then must not allocate.
+long take_addresses(long size) {
+    constexpr long alignment = 1 << 16;
+    return std::exchange(next_address, next_address + (size / alignment + 1) * alignment);
+}
+
+// The beginning and the end of each shared mapping that must stay read-only. Addresses are never
+// used again. This is null until there is one, because malloc() calls mprotect(), which then must
+// not allocate.
 std::map<long, long>* shared_mappings = nullptr;
 
 void note_shared_mapping(long address, long size) {
@@ -53,19 +60,32 @@ long fill_randomly(char* bytes, std::size_t size) {
 // Answers mmap(), and chooses an address that is the same in each run, unless the caller has one.
 // malloc() makes this call, so the answer for an anonymous mapping must not allocate.
 long map_memory(const SystemCall& call) {
-    constexpr long alignment = 1 << 16;
     SystemCall placed = call;
-    if (call.arguments[0] == 0) {
-        placed.arguments[0] = next_address;
-        next_address += (call.arguments[1] / alignment + 1) * alignment;
-    }
+    if (call.arguments[0] == 0) placed.arguments[0] = take_addresses(call.arguments[1]);
     if ((call.integer(3) & MAP_ANONYMOUS) != 0) return call_kernel(placed);
     const std::shared_ptr<Descriptor> file = descriptor_at(call.integer(4));
     if (!file) return -EBADF;
     const bool is_shared = (call.integer(3) & MAP_SHARED) != 0;
     if (is_shared && (call.integer(2) & PROT_WRITE) != 0) refuse_call("to map a file for writing");
     const long address = file->answer(placed).value_or(-ENODEV);
-    if (is_shared && address >= 0) note_shared_mapping(address, call.arguments[1]);
+    if (is_shared && address >= 0 && !file->allows_unseen_writes())
+        note_shared_mapping(address, call.arguments[1]);
+    return address;
+}
+
+// Answers mremap(). A mapping that grows must move, because the next one may follow closely.
+long remap_memory(const SystemCall& call) {
+    // The arguments are (address, size, new size, flags, new address).
+    SystemCall placed = call;
+    const bool grows = call.arguments[2] > call.arguments[1];
+    if (call.integer(3) == 0 && grows) return -ENOMEM;
+    if ((call.integer(3) & MREMAP_FIXED) == 0 && (grows || call.integer(3) > MREMAP_MAYMOVE)) {
+        placed.arguments[3] |= MREMAP_FIXED;
+        placed.arguments[4] = take_addresses(call.arguments[2]);
+    }
+    const long address = call_kernel(placed);
+    if (address >= 0 && overlaps_shared_mapping(call.arguments[0], 1))
+        note_shared_mapping(address, call.arguments[2]);
     return address;
 }
 

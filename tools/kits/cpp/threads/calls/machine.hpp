@@ -20,9 +20,10 @@ void leave_random_heap();
 // Returns `size`.
 long fill_randomly(char* bytes, std::size_t size);
 
-// These answer mmap, mprotect, getrandom, sched_getaffinity, getcpu, getrusage, sysinfo, and
-// prlimit64.
+// These answer mmap, mremap, mprotect, getrandom, sched_getaffinity, getcpu, getrusage, sysinfo,
+// and prlimit64.
 long map_memory(const SystemCall& call);
+long remap_memory(const SystemCall& call);
 long protect_memory(const SystemCall& call);
 long draw_random_bytes(const SystemCall& call);
 long tell_processors(const SystemCall& call);

@@ -1,11 +1,13 @@
-// Finds the file that a call means, and opens, makes, or removes it in the volume that has it.
+// Opens, makes, or removes a file in the volume that has it.
 #include <poll.h>
 #include <sys/syscall.h>
+#include <sys/sysmacros.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <threads/calls/machine.hpp>
 #include <threads/calls/mounts.hpp>
+#include <threads/calls/named_path.hpp>
 #include <threads/calls/paths.hpp>
 #include <threads/calls/threading.hpp>
 #include <threads/disk/disk_volume.hpp>
@@ -18,129 +20,132 @@ namespace {
 
 class RandomDevice final : public Descriptor {
   public:
-    RandomDevice() { type = S_IFCHR; }
+    explicit RandomDevice(int open_flags) {
+        flags = open_flags & (O_ACCMODE | O_PATH);
+        type = S_IFCHR;
+    }
+
     std::uint32_t readiness() const override { return POLLIN; }
     long read(char* bytes, std::size_t size) override { return fill_randomly(bytes, size); }
-};
+    long write(std::string_view bytes) override { return static_cast<long>(bytes.size()); }
 
-struct NamedPath {
-    long error = 0;
-    std::string path;  // absolute
-};
-
-// Returns the error of a path that goes on after something that is no folder, as in
-// "missing/../log" and "file/". absolute_path() wouldn't notice, because it resolves a path by its
-// letters.
-long check_folders_in(const std::string& folder, std::string_view given) {
-    for (std::size_t slash = given.find('/', 1); slash != std::string_view::npos;
-         slash = given.find('/', slash + 1)) {
-        const std::string_view rest = given.substr(slash + 1);
-        const std::string_view next = rest.substr(0, rest.find('/'));
-        if (!rest.empty() && next != "." && next != "..") continue;
-        const std::string path = absolute_path(folder, given.substr(0, slash));
-        const PathEntry entry = volume_of(path).look_up(path, 0);
-        if (entry.error == 0 && !entry.is_folder()) return -ENOTDIR;
-        if (entry.error != 0 && !rest.empty()) return entry.error;  // mkdir() may make "new/"
+    std::optional<long> answer(const SystemCall& call) override {
+        if (call.number == SYS_lseek) return 0;
+        if (call.number != SYS_pread64) return std::nullopt;
+        return read(call.pointer<char>(1), static_cast<std::size_t>(call.arguments[2]));
     }
-    return 0;
-}
+};
 
-// REQUIRES: path_in() has found no error.
-bool path_ends_with(const SystemCall& call, std::string_view end) {
-    const std::string_view given = call.pointer<const char>(1);
-    return given.size() >= end.size() && given.substr(given.size() - end.size()) == end;
-}
-
-// Returns the absolute path that a call such as openat() means, or its error. `position` is that of
-// the argument with the folder's descriptor. The path follows that argument.
-NamedPath path_in(const SystemCall& call, std::size_t position = 0) {
-    if (call.arguments[position + 1] == 0) return {-EFAULT, ""};
-    const std::string_view given = call.pointer<const char>(position + 1);
-    if (given.empty()) return {-ENOENT, ""};
-    std::string folder = working_folder();
-    if (given.front() != '/' && call.integer(position) != AT_FDCWD)
-        if (const long error = find_open_folder(call.integer(position), folder)) return {error, ""};
-    return {check_folders_in(folder, given), absolute_path(folder, given)};
-}
-
-// Returns what lies at a result of path_in(), or its error. `flags` is 0 or AT_SYMLINK_NOFOLLOW.
-PathEntry entry_at(const NamedPath& named, int flags) {
-    if (named.error != 0) return failed_entry(named.error);
-    return volume_of(named.path).look_up(named.path, flags);
-}
-
-// Lets a volume rename or link the two paths of a call, which follow their folders' descriptors.
-long join_paths(const SystemCall& call,
-                long (Volume::*join)(const std::string&, const std::string&)) {
-    const NamedPath from = path_in(call, 0);
-    const NamedPath to = path_in(call, 2);
-    if (from.error != 0) return from.error;
-    if (to.error != 0) return to.error;
-    Volume& volume = volume_of(from.path);
-    return &volume == &volume_of(to.path) ? (volume.*join)(from.path, to.path) : -EXDEV;
-}
-
-// Opens a device or a file of the kernel, and returns the call's result. Returns nullopt for the
-// path of an ordinary file.
+// Opens a file of the kernel, and returns the call's result. Returns nullopt for another path.
 std::optional<long> open_special(const std::string& path, int flags) {
     std::shared_ptr<Descriptor> special = open_name_of_thread(path);
-    if (path == "/dev/urandom" || path == "/dev/random") special = std::make_shared<RandomDevice>();
-    if (path == "/dev/stdout") special = descriptor_at(STDOUT_FILENO);
-    if (path == "/dev/stderr") special = descriptor_at(STDERR_FILENO);
+    if (const std::optional<int> number = descriptor_named(path)) special = descriptor_at(*number);
     if (special) return install(special, flags);
     // These files describe the real machine, so a run would depend on it.
     if (path.rfind("/proc/", 0) == 0 || path.rfind("/sys/", 0) == 0) return -ENOENT;
-    if (path == "/dev/null" || path == "/dev/zero")
-        return open_in_kernel(path, volume_of(path).look_up(path, 0), flags);
     return std::nullopt;
+}
+
+// Opens something real that is neither a regular file nor a folder. Devices go by their numbers,
+// because a log file may be a symbolic link to /dev/null.
+long open_device(const std::string& path, const PathEntry& entry, int flags) {
+    const dev_t device = S_ISCHR(entry.status.st_mode) ? entry.status.st_rdev : 0;
+    const dev_t null = makedev(1, 3), zero = makedev(1, 5), full = makedev(1, 7);
+    const dev_t random = makedev(1, 8), urandom = makedev(1, 9), terminal = makedev(5, 0);
+    if (device == random || device == urandom)
+        return install(std::make_shared<RandomDevice>(flags), flags);
+    if (device == null || device == zero || device == full || (flags & O_PATH) != 0)
+        return open_in_kernel(path, entry, flags);
+    if (S_ISLNK(entry.status.st_mode)) return -ELOOP;
+    if (device == terminal || S_ISSOCK(entry.status.st_mode)) return -ENXIO;
+    refuse_call("to open a device or a named pipe");
 }
 
 bool is_writing(int flags) {
     return (flags & O_ACCMODE) != O_RDONLY || (flags & O_TRUNC) != 0;
 }
 
-// Returns the error with which an existing file can't be opened in this way, or 0.
+// Returns the error with which open() rejects these flags for any path, or 0.
+long check_flags(int flags) {
+    if ((flags & O_CREAT) != 0 && (flags & O_DIRECTORY) != 0) return -EINVAL;
+    return has_no_name(flags) && (flags & O_ACCMODE) == O_RDONLY ? -EINVAL : 0;
+}
+
+// Returns the error with which something that exists can't be opened in this way, or 0.
 long check_open(const PathEntry& entry, int flags) {
-    const mode_t mode = entry.status.st_mode;
     if ((flags & O_CREAT) != 0 && (flags & O_EXCL) != 0) return -EEXIST;
-    if (S_ISLNK(mode)) return -ELOOP;
-    if (entry.is_folder()) return is_writing(flags) || (flags & O_CREAT) != 0 ? -EISDIR : 0;
-    if ((flags & O_DIRECTORY) != 0) return -ENOTDIR;
-    if (!S_ISREG(mode)) refuse_call("to open a device, a named pipe, or a socket");
-    return 0;
+    if (!entry.is_folder()) return (flags & O_DIRECTORY) != 0 ? -ENOTDIR : 0;
+    if (has_no_name(flags)) return 0;
+    if (is_writing(flags) || (flags & O_CREAT) != 0) return -EISDIR;
+    return (flags & O_DIRECT) != 0 ? -EINVAL : 0;
+}
+
+// Returns the path of a call that follows a symbolic link at its end. Only the links in
+// /proc/self/fd need that here, because the real kernel follows the others.
+NamedPath followed_path_in(const SystemCall& call) {
+    const NamedPath named = path_in(call);
+    const std::optional<int> number = descriptor_named(named.path);
+    return number && open_entry_at(*number) ? path_of_descriptor(*number) : named;
+}
+
+// Returns the error of a path that ends with a slash, but names something else than a folder, or 0.
+// For a call that changes the name itself, a symbolic link to a folder is no folder.
+long check_slash(const NamedPath& named, const std::string& path) {
+    if (named.error != 0 || !named.ends_with_slash) return named.error;
+    const PathEntry entry = volume_of(path).look_up(path, AT_SYMLINK_NOFOLLOW);
+    return entry.error == 0 && !entry.is_folder() ? -ENOTDIR : 0;
 }
 
 }  // namespace
 
 long open_path(const SystemCall& call) {
-    // The arguments are (folder, path, flags, mode).
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    const int flags = call.integer(2);
-    // The C library's tmpfile() then makes a file with a name, and removes that.
-    if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP;
+    // The arguments are (folder, path, flags, mode). With O_PATH, Linux ignores most flags.
+    int flags = call.integer(2);
+    if ((flags & O_PATH) != 0) flags &= O_PATH | O_CLOEXEC | O_DIRECTORY | O_NOFOLLOW;
+    if (const long error = check_flags(flags)) return error;
+    const NamedPath named = followed_path_in(call);
+    if (named.error != 0) return named.error;
+    const std::string& path = named.path;
     if (const std::optional<long> result = open_special(path, flags)) return *result;
-    if ((flags & O_CREAT) != 0 && path_ends_with(call, "/")) return -EISDIR;
+    const bool may_create = (flags & O_CREAT) != 0;
+    if (may_create && named.ends_with_slash) return -EISDIR;
+    PathEntry entry = entry_at(named, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
+    const bool is_new = entry.error == -ENOENT && may_create;
+    if (entry.error == 0) entry.error = check_open(entry, flags);
+    if (entry.error != 0 && !is_new) return entry.error;
     Volume& volume = volume_of(path);
-    PathEntry entry = volume.look_up(path, (flags & O_NOFOLLOW) != 0 ? AT_SYMLINK_NOFOLLOW : 0);
-    if (entry.error == -ENOENT && (flags & O_CREAT) != 0)
-        entry = volume.make_entry(path, S_IFREG | (call.integer(3) & ALLPERMS));
-    else if (entry.error == 0)
-        entry.error = check_open(entry, flags);
-    if (entry.error == 0 && is_writing(flags)) entry = volume.make_writable(path);
-    if (entry.error != 0) return entry.error;
-    if (is_writing(flags)) volume.warn_of_write(call.pointer<const char>(1));
-    return volume.open(path, entry, flags);
+    long result = 0;
+    if (is_new || has_no_name(flags)) {
+        result = volume.create(path, flags, S_IFREG | (call.integer(3) & ALLPERMS));
+    } else if (S_ISREG(entry.status.st_mode) || entry.is_folder()) {
+        if (is_writing(flags)) entry = volume.make_writable(path);
+        result = entry.error != 0 ? entry.error : volume.open(path, entry, flags);
+    } else {
+        return open_device(path, entry, flags);
+    }
+    if (result >= 0 && is_writing(flags)) volume.warn_of_write(call.pointer<const char>(1));
+    return result;
 }
 
 long describe_path(const SystemCall& call) {
+    constexpr int known_flags =
+        AT_EMPTY_PATH | AT_NO_AUTOMOUNT | AT_SYMLINK_NOFOLLOW | AT_STATX_SYNC_TYPE;
     const char* const given = call.pointer<const char>(1);
     const int flags = call.integer(3);
-    if ((flags & AT_EMPTY_PATH) != 0 && (given == nullptr || *given == '\0'))
+    if ((flags & ~known_flags) != 0) return -EINVAL;
+    const bool is_empty = (flags & AT_EMPTY_PATH) != 0 && (given == nullptr || *given == '\0');
+    if (is_empty && call.integer(0) != AT_FDCWD)
         return describe_descriptor({call.number, {call.arguments[0], call.arguments[2]}});
-    const PathEntry entry = entry_at(path_in(call), flags & AT_SYMLINK_NOFOLLOW);
+    const NamedPath named = is_empty ? NamedPath{0, working_folder()} : path_in(call);
+    const PathEntry entry = entry_at(named, flags & AT_SYMLINK_NOFOLLOW);
     if (entry.error == 0) *call.pointer<struct stat>(2) = entry.status;
     return entry.error;
+}
+
+// After ENOSYS, the C library answers statx() with fstatat(). But it rejects these flags then.
+long describe_path_in_detail(const SystemCall& call) {
+    if ((call.integer(2) & AT_STATX_SYNC_TYPE) != 0) refuse_call("with a flag for syncing");
+    return -ENOSYS;
 }
 
 long describe_volume(const SystemCall& call) {
@@ -152,10 +157,14 @@ long describe_volume(const SystemCall& call) {
 }
 
 long check_access(const SystemCall& call) {
-    const NamedPath named = path_in(call);
-    const PathEntry entry = entry_at(named, 0);
-    if (entry.error != 0) return entry.error;
     const int wanted = call.integer(2);
+    const int flags = call.number == SYS_faccessat2 ? call.integer(3) : 0;
+    if ((flags & AT_EMPTY_PATH) != 0) refuse_call("with AT_EMPTY_PATH");
+    if ((flags & ~(AT_EACCESS | AT_SYMLINK_NOFOLLOW)) != 0 || (wanted & ~S_IRWXO) != 0)
+        return -EINVAL;
+    const NamedPath named = followed_path_in(call);
+    const PathEntry entry = entry_at(named, flags & AT_SYMLINK_NOFOLLOW);
+    if (entry.error != 0 || S_ISLNK(entry.status.st_mode)) return entry.error;
     if (entry.own) {
         const bool is_executable = (entry.status.st_mode & S_IXUSR) != 0;
         return (wanted & X_OK) != 0 && !is_executable ? -EACCES : 0;
@@ -166,9 +175,16 @@ long check_access(const SystemCall& call) {
 
 long read_link(const SystemCall& call) {
     const NamedPath named = path_in(call);
+    if (call.integer(3) <= 0) return -EINVAL;
+    // /dev/stdout is a link to a link, and the real one tells the same.
+    if (const auto number = descriptor_named(named.path); number && *number > STDERR_FILENO) {
+        const NamedPath target = path_of_descriptor(*number);
+        if (target.error != 0) return target.error;
+        return static_cast<long>(target.path.copy(call.pointer<char>(2), call.integer(3)));
+    }
     const PathEntry entry = entry_at(named, AT_SYMLINK_NOFOLLOW);
     if (entry.error != 0) return entry.error;
-    if (entry.own) return -EINVAL;
+    if (!S_ISLNK(entry.status.st_mode)) return -EINVAL;
     return call_kernel(
         {SYS_readlink, {as_argument(named.path.c_str()), call.arguments[2], call.arguments[3]}});
 }
@@ -179,29 +195,47 @@ long change_mode_of_path(const SystemCall& call) {
 }
 
 long make_folder(const SystemCall& call) {
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    Volume& volume = volume_of(path);
+    const NamedPath named = path_in(call);
+    if (named.error != 0) return named.error;
+    Volume& volume = volume_of(named.path);
     // Also warn if the folder exists, because an earlier run may have made it.
     volume.warn_of_folder(call.pointer<const char>(1));
-    return volume.make_entry(path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
+    return volume.make_entry(named.path, S_IFDIR | (call.integer(2) & ALLPERMS)).error;
 }
 
 long remove_path(const SystemCall& call) {
     if ((call.integer(2) & ~AT_REMOVEDIR) != 0) return -EINVAL;
     const mode_t type = call.integer(2) == AT_REMOVEDIR ? S_IFDIR : S_IFREG;
-    const auto [error, path] = path_in(call);
-    if (error != 0) return error;
-    if (type == S_IFDIR && path_ends_with(call, "/.")) return -EINVAL;
-    return volume_of(path).remove(path, type);
+    const NamedPath named = path_in(call);
+    if (const long error = check_slash(named, named.path)) return error;
+    if (type == S_IFDIR && named.ends_with_dots())
+        return named.last_name == "." ? -EINVAL : -ENOTEMPTY;
+    return volume_of(named.path).remove(named.path, type);
 }
 
 long rename_path(const SystemCall& call) {
-    return join_paths(call, &Volume::rename);
+    const NamedPath from = path_in(call, 0), to = path_in(call, 2);
+    // A slash at the end of either path asks for a folder to be moved.
+    if (const long error = check_slash(from, from.path)) return error;
+    if (const long error = check_slash(to, from.path)) return error;
+    Volume& volume = volume_of(from.path);
+    if (&volume != &volume_of(to.path)) return -EXDEV;
+    if (from.ends_with_dots() || to.ends_with_dots()) return -EBUSY;
+    return volume.rename(from.path, to.path);
 }
 
 long link_path(const SystemCall& call) {
-    return join_paths(call, &Volume::link);
+    const int flags = call.integer(4);
+    if ((flags & AT_EMPTY_PATH) != 0) refuse_call("with AT_EMPTY_PATH");
+    if ((flags & ~AT_SYMLINK_FOLLOW) != 0) return -EINVAL;
+    const NamedPath from = flags == 0 ? path_in(call) : followed_path_in(call);
+    const NamedPath to = path_in(call, 2);
+    if (const long error = entry_at(from, AT_SYMLINK_NOFOLLOW).error) return error;
+    if (to.error != 0) return to.error;
+    Volume& volume = volume_of(to.path);
+    // Only mkdir() can make a path that ends with a slash.
+    if (to.ends_with_slash && volume.look_up(to.path, 0).error == -ENOENT) return -ENOENT;
+    return &volume == &volume_of(from.path) ? volume.link(from.path, to.path) : -EXDEV;
 }
 
 long truncate_path(const SystemCall& call) {

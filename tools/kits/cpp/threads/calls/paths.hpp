@@ -19,6 +19,8 @@ long make_folder(const SystemCall& call);
 long remove_path(const SystemCall& call);
 long rename_path(const SystemCall& call);
 long link_path(const SystemCall& call);
+// Answers statx.
+long describe_path_in_detail(const SystemCall& call);
 // Answers statfs, as if that had such a variant.
 long describe_volume(const SystemCall& call);
 

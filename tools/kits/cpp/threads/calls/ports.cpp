@@ -1,4 +1,6 @@
 // Gives out ports by the rules of Linux, except that a port is free as soon as it is closed.
+#include <sys/syscall.h>
+
 #include <algorithm>
 #include <threads/calls/ports.hpp>
 #include <threads/endings.hpp>
@@ -34,7 +36,7 @@ long read_address(const SystemCall& call, Address& address) {
     if (given.sin_family == AF_INET) return 0;
     if (given.sin_family != AF_UNSPEC) return -EAFNOSUPPORT;
     // Linux lets old programs bind to an address in which they have set only the port.
-    if (address.host == INADDR_ANY && address.port != 0) return 0;
+    if (call.number == SYS_bind) return address.host == INADDR_ANY ? 0 : -EAFNOSUPPORT;
     refuse_call("with AF_UNSPEC");
 }
 

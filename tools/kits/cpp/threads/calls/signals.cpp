@@ -65,6 +65,7 @@ void run_handler(int signal) {
 long send_signal(int signal, int thread) {
     if (signal < 0 || signal > last_signal) return -EINVAL;
     if (signal == 0) return 0;  // it only asks whether the receiver exists
+    if (signal == __SIGRTMIN) refuse_function("pthread_cancel", "for a thread that waits");
     if (signal == SIGABRT) give_up("abort", last_printed_line());  // that is usually the reason
     const bool is_crash = is_default(signal) && (signs_of_crash & set_with(signal)) != 0;
     if (is_crash) crash("signal", strsignal(signal));

@@ -19,9 +19,14 @@ class SocketOptions {
     std::uint64_t timeout(int option) const;
     bool resets_on_close() const;
 
+    // Returns whether bind() accepts an address that the machine doesn't have.
+    bool binds_to_any_host() const;
+    // Refuses a call that sends or receives, if an option would change its results.
+    void check_transfer(const SystemCall& call) const;
+
   private:
     template <class Value>
-    Value value_of(int option) const;
+    Value value_of(int option, int level) const;
 
     std::map<std::pair<int, int>, std::string> values_;  // by level and option
 };

@@ -5,6 +5,7 @@
 #include <sys/prctl.h>
 
 #include <cstring>
+#include <list>
 #include <threads/calls/clocks.hpp>
 #include <threads/calls/machine.hpp>
 #include <threads/calls/threading.hpp>
@@ -58,6 +59,82 @@ void abandon_robust_mutexes() {
     }
 }
 
+// A thread that waits on a futex only for some bits. The scheduler knows it by this object.
+struct SelectiveWaiter {
+    const int* word;
+    std::uint32_t bits;
+};
+
+// This is null until there is one, because the locks of malloc() use futexes, which then must not
+// allocate.
+std::list<SelectiveWaiter>* selective_waiters = nullptr;
+
+std::uint32_t bits_of_futex(const SystemCall& call) {
+    const int operation = call.integer(1) & FUTEX_CMD_MASK;
+    const bool has_bits = operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET;
+    return has_bits ? static_cast<std::uint32_t>(call.integer(5)) : FUTEX_BITSET_MATCH_ANY;
+}
+
+// Returns true if the thread was woken.
+bool block_on_futex(const SelectiveWaiter& waiter, Instant deadline) {
+    if (waiter.bits == FUTEX_BITSET_MATCH_ANY) return scheduler().block(waiter.word, deadline);
+    if (selective_waiters == nullptr) selective_waiters = new std::list<SelectiveWaiter>;
+    const auto listed = selective_waiters->insert(selective_waiters->end(), waiter);
+    const bool is_woken = scheduler().block(&*listed, deadline);
+    selective_waiters->erase(listed);
+    return is_woken;
+}
+
+// Answers FUTEX_WAKE and FUTEX_WAKE_BITSET.
+long wake_futex(const SystemCall& call) {
+    const int* const word = call.pointer<int>(0);
+    const int most_waiters = call.integer(2);
+    long woken = scheduler().wake(word, most_waiters);
+    if (selective_waiters != nullptr) {
+        for (const SelectiveWaiter& waiter : *selective_waiters) {
+            const bool is_meant = waiter.word == word && (waiter.bits & bits_of_futex(call)) != 0;
+            if (is_meant && woken < most_waiters) woken += scheduler().wake(&waiter);
+        }
+    }
+    // A thread that was just woken may run before the caller goes on, as on Linux.
+    scheduler().interrupt(nullptr);
+    return woken;
+}
+
+// A setting of prctl() that changes nothing which the server can observe, so it is only read back.
+struct ProcessSetting {
+    int setter, getter;
+    long value = 0;
+};
+
+ProcessSetting process_settings[] = {
+    {PR_SET_CHILD_SUBREAPER, PR_GET_CHILD_SUBREAPER},
+    {PR_SET_DUMPABLE, PR_GET_DUMPABLE, 1},
+    {PR_SET_KEEPCAPS, PR_GET_KEEPCAPS},
+    {PR_SET_NO_NEW_PRIVS, PR_GET_NO_NEW_PRIVS},
+    {PR_SET_PDEATHSIG, PR_GET_PDEATHSIG},
+    {PR_SET_SECUREBITS, PR_GET_SECUREBITS},
+    {PR_SET_THP_DISABLE, PR_GET_THP_DISABLE},
+    {PR_SET_TIMERSLACK, PR_GET_TIMERSLACK, 50'000},
+    {PR_SET_TIMING, PR_GET_TIMING},
+};
+
+// Sets or tells one of those settings, and refuses any other option.
+long use_process_setting(const SystemCall& call) {
+    const int option = call.integer(0);
+    for (ProcessSetting& setting : process_settings) {
+        if (option == setting.setter) {
+            setting.value = call.arguments[1];
+            return 0;
+        }
+        if (option != setting.getter) continue;
+        if (option != PR_GET_CHILD_SUBREAPER && option != PR_GET_PDEATHSIG) return setting.value;
+        *call.pointer<int>(1) = static_cast<int>(setting.value);
+        return 0;
+    }
+    refuse_call("with the option " + std::to_string(option));
+}
+
 // Answers FUTEX_WAIT and FUTEX_WAIT_BITSET: blocks the thread until another wakes the word, unless
 // the word has already changed. The first has a relative timeout, and the second an absolute one.
 long wait_on_futex(const SystemCall& call) {
@@ -75,7 +152,7 @@ long wait_on_futex(const SystemCall& call) {
     const Instant deadline = is_relative ? instant_after(time) : instant_at(clock, time);
     // A loop may retry sem_timedwait() with a deadline that has passed, and must not stop time.
     if (deadline <= scheduler().now()) return after_retry(-ETIMEDOUT);
-    return scheduler().block(word, deadline) ? 0 : -ETIMEDOUT;
+    return block_on_futex({word, bits_of_futex(call)}, deadline) ? 0 : -ETIMEDOUT;
 }
 
 }  // namespace
@@ -105,18 +182,9 @@ long end_thread(const SystemCall& /*call*/) {
 // scheduler's block() and wake(). Refuses all other operations.
 long use_futex(const SystemCall& call) {
     const int operation = call.integer(1) & FUTEX_CMD_MASK;
-    const bool has_bitset = operation == FUTEX_WAIT_BITSET || operation == FUTEX_WAKE_BITSET;
-    // The scheduler tells waiters apart only by their word, so it can't wake a subset of them.
-    if (has_bitset && static_cast<unsigned>(call.integer(5)) != FUTEX_BITSET_MATCH_ANY)
-        refuse_call("with a set of bits");
+    if (bits_of_futex(call) == 0) return -EINVAL;
     if (operation == FUTEX_WAIT || operation == FUTEX_WAIT_BITSET) return wait_on_futex(call);
-    if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) {
-        const int most_waiters = call.integer(2);
-        const long woken = scheduler().wake(call.pointer<int>(0), most_waiters);
-        // A thread that was just woken may run before the caller goes on, as on Linux.
-        scheduler().interrupt(nullptr);
-        return woken;
-    }
+    if (operation == FUTEX_WAKE || operation == FUTEX_WAKE_BITSET) return wake_futex(call);
     // No mutex has priorities (replaced_functions.cpp), so its bytes only look as if it had.
     if (operation == FUTEX_LOCK_PI || operation == FUTEX_TRYLOCK_PI || operation == FUTEX_UNLOCK_PI)
         crash("corrupt mutex", "its memory was freed or overwritten");
@@ -134,6 +202,7 @@ long yield_thread(const SystemCall& /*call*/) {
 
 // Answers prctl(). It keeps the names of threads, ignores harmless options, and refuses the rest.
 long control_process(const SystemCall& call) {
+    constexpr int name_a_mapping = 0x53564d41;  // PR_SET_VMA, which older headers lack
     char* const name = call.pointer<char>(1);
     switch (call.integer(0)) {
         case PR_SET_NAME:
@@ -143,13 +212,17 @@ long control_process(const SystemCall& call) {
             std::strncpy(name, thread_names()[id_of_running_thread()].c_str(),
                          longest_thread_name + 1);
             return 0;
-        case PR_SET_DUMPABLE:  // these change nothing that the server can observe
-        case PR_SET_PDEATHSIG:
+        case PR_CAPBSET_DROP:  // these change nothing that the server can observe
+        case PR_MCE_KILL:
         case PR_SET_PTRACER:
-        case PR_SET_TIMERSLACK:
+        case PR_SET_SPECULATION_CTRL:
+        case PR_TASK_PERF_EVENTS_DISABLE:
+        case PR_TASK_PERF_EVENTS_ENABLE:
+        case name_a_mapping:
+        case PR_GET_SECCOMP:  // the server has no filter
             return 0;
         default:
-            refuse_call("with the option " + std::to_string(call.integer(0)));
+            return use_process_setting(call);
     }
 }
 

@@ -37,6 +37,14 @@ class Transfer {
     bool has(int flags) const { return (flags_ & flags) != 0; }
     bool has_too_many_parts() const { return count_ > IOV_MAX; }
 
+    // Lets the bytes go to `room` instead of the caller's buffers.
+    void divert_to(std::string& room) {
+        room.resize(size());
+        only_part_ = {room.data(), room.size()};
+        parts_ = &only_part_;
+        count_ = 1;
+    }
+
     std::size_t size() const {
         std::size_t total = 0;
         for (const iovec& part : *this) total += part.iov_len;
@@ -57,9 +65,6 @@ bool is_only_for_sockets(const SystemCall& call) {
 // Returns the error that both directions share, or 0.
 long check_transfer(const SystemCall& call, const Transfer& transfer) {
     if (transfer.has(MSG_OOB)) refuse_call("with MSG_OOB");
-    if (transfer.has(MSG_TRUNC)) refuse_call("with MSG_TRUNC");
-    if (transfer.has(MSG_ERRQUEUE)) refuse_call("with MSG_ERRQUEUE");
-    if (transfer.has(MSG_FASTOPEN)) refuse_call("with MSG_FASTOPEN");
     if (transfer.has_too_many_parts()) return is_only_for_sockets(call) ? -EMSGSIZE : -EINVAL;
     for (const iovec& part : transfer)
         if (part.iov_base == nullptr && part.iov_len > 0) return -EFAULT;
@@ -68,8 +73,10 @@ long check_transfer(const SystemCall& call, const Transfer& transfer) {
 
 long peek(Descriptor& source, const Transfer& transfer) {
     if (!source.await_input()) return -EAGAIN;
-    const bool is_short = source.input().size() < transfer.size();
-    if (is_short && transfer.has(MSG_WAITALL)) refuse_call("with both MSG_PEEK and MSG_WAITALL");
+    const bool may_get_more = source.is_blocking() && (source.readiness() & POLLRDHUP) == 0;
+    const bool wants_more = transfer.has(MSG_WAITALL) && source.input().size() < transfer.size();
+    if (wants_more && may_get_more && !transfer.has(MSG_DONTWAIT))
+        refuse_call("with both MSG_PEEK and MSG_WAITALL");
     const std::string_view input = source.input();
     if (input.empty()) return source.read(nullptr, 0);  // the end, or an error
     std::size_t total = 0;
@@ -108,6 +115,17 @@ long receive(Descriptor& source, const Transfer& transfer) {
     return total;
 }
 
+// Refuses the control messages of sendmsg() that have an effect. TCP ignores all but a few.
+void check_control_messages(msghdr& header, const Descriptor& target) {
+    for (cmsghdr* next = CMSG_FIRSTHDR(&header); next != nullptr;
+         next = CMSG_NXTHDR(&header, next)) {
+        const bool is_for_unix =
+            next->cmsg_type == SCM_RIGHTS || next->cmsg_type == SCM_CREDENTIALS;
+        const bool is_ignored = next->cmsg_level != SOL_SOCKET || (is_for_unix && target.is_tcp());
+        if (!is_ignored) refuse_call("with a control message");
+    }
+}
+
 // A stream tells neither the sender's address nor control messages.
 void clear_sender(const SystemCall& call) {
     auto* const size_of_address = call.pointer<socklen_t>(5);
@@ -125,9 +143,13 @@ long read_from_descriptor(const SystemCall& call) {
     const std::shared_ptr<Descriptor> source = descriptor_at(call.integer(0));
     if (!source) return -EBADF;
     if (is_only_for_sockets(call) && source->type != S_IFSOCK) return -ENOTSOCK;
-    if ((source->flags & O_ACCMODE) == O_WRONLY) return -EBADF;
+    if (!source->can_read()) return -EBADF;
     if (const std::optional<long> result = source->answer(call)) return *result;
-    const Transfer transfer(call);
+    Transfer transfer(call);
+    // Each use of that queue is refused, so it stays empty.
+    if (source->is_tcp() && transfer.has(MSG_ERRQUEUE)) return after_retry(-EAGAIN);
+    std::string discarded;
+    if (source->is_tcp() && transfer.has(MSG_TRUNC)) transfer.divert_to(discarded);
     if (const long error = check_transfer(call, transfer)) return error;
     if (const long error = source->check_read(transfer.size())) return error;
     clear_sender(call);
@@ -140,13 +162,13 @@ long write_to_descriptor(const SystemCall& call) {
     const std::shared_ptr<Descriptor> target = descriptor_at(call.integer(0));
     if (!target) return -EBADF;
     if (is_only_for_sockets(call) && target->type != S_IFSOCK) return -ENOTSOCK;
-    if ((target->flags & O_ACCMODE) == O_RDONLY) return -EBADF;
+    if (!target->can_write()) return -EBADF;
     // A descriptor may answer the whole call itself, instead of getting its bytes in write().
     if (const std::optional<long> result = target->answer(call)) return *result;
     const Transfer transfer(call);
     if (const long error = check_transfer(call, transfer)) return error;
-    if (call.number == SYS_sendmsg && call.pointer<msghdr>(1)->msg_controllen != 0)
-        refuse_call("with a control message");
+    if (transfer.has(MSG_FASTOPEN)) refuse_call("with MSG_FASTOPEN");
+    if (call.number == SYS_sendmsg) check_control_messages(*call.pointer<msghdr>(1), *target);
     std::string bytes;
     for (const iovec& part : transfer)
         bytes.append(static_cast<const char*>(part.iov_base), part.iov_len);

@@ -25,10 +25,7 @@ bool is_one_of(long call, std::initializer_list<long> calls) {
 }  // namespace
 
 DiskFile::DiskFile(const PathEntry& entry, int open_flags, long real)
-    : OpenEntry("", entry, open_flags),
-      inode_(static_cast<Inode&>(*entry.own)),
-      real_(real),
-      sync_flags_(open_flags & O_SYNC) {}
+    : OpenEntry("", entry, open_flags, real), inode_(static_cast<Inode&>(*entry.own)) {}
 
 std::optional<long> DiskFile::answer(const SystemCall& call) {
     switch (call.number) {
@@ -47,8 +44,8 @@ std::optional<long> DiskFile::answer(const SystemCall& call) {
             return can_write() ? resize(call.arguments[1]) : -EINVAL;
         case SYS_fallocate:
             return allocate(call);
-        case SYS_mmap:
-            return map(call);
+        case SYS_mmap:  // map_memory() has refused a shared mapping for writing
+            return can_read() ? pass_on(call, 4) : -EACCES;
         case SYS_ioctl:
             if (call.integer(1) != FIONREAD) return std::nullopt;
             *call.pointer<int>(2) = static_cast<int>(inode_.length - position_);
@@ -92,8 +89,8 @@ long DiskFile::read_parts(const std::vector<iovec>& parts, off_t& position) {
     if (disk_faults().fail(change_at(WW_READ_FILE, position), relative_path(path())))
         return after_retry(-EIO);
     const auto part_count = static_cast<long>(parts.size());
-    const long count = checked_real_result(call_kernel(
-        {SYS_preadv, {real_.number(), as_argument(parts.data()), part_count, position}}));
+    const long count = checked_real_result(
+        pass_on({SYS_preadv, {0, as_argument(parts.data()), part_count, position}}));
     position += std::max(count, 0L);
     return count;
 }
@@ -111,8 +108,8 @@ long DiskFile::write_parts(const std::vector<iovec>& parts, off_t& position) {
     const long count = write_bytes(bytes, offset);
     if (count < 0) return count;
     const off_t before = std::exchange(position, offset + count);
-    if (sync_flags_ == 0) return count;
-    const long error = inode_.sync(sync_flags_ == O_SYNC ? SYS_fsync : SYS_fdatasync);
+    if ((flags & O_SYNC) == 0) return count;  // that includes the bit of O_DSYNC
+    const long error = inode_.sync((flags & O_SYNC) == O_SYNC ? SYS_fsync : SYS_fdatasync);
     // A failed sync leaves the position as it was, as on Linux, but the data stays.
     if (error != 0) position = before;
     return error != 0 ? error : count;
@@ -129,11 +126,12 @@ long DiskFile::write_bytes(std::string_view bytes, off_t offset) {
     const long fitting = disk_faults().bytes_that_fit(size, inode_.length - offset);
     if (fitting == 0 && disk_faults().fail_if_full(change)) return after_retry(-ENOSPC);
     const long count = checked_real_result(
-        call_kernel({SYS_pwrite64, {real_.number(), as_argument(bytes.data()), fitting, offset}}));
+        pass_on({SYS_pwrite64, {0, as_argument(bytes.data()), fitting, offset}}));
     if (count < 0) return count;
     change.data.size = static_cast<std::size_t>(count);
     report_change(change);
     inode_.length = std::max(inode_.length, offset + count);
+    inode_.allocate(offset, offset + count);
     inode_.note_write();
     return count;
 }
@@ -141,15 +139,14 @@ long DiskFile::write_bytes(std::string_view bytes, off_t offset) {
 long DiskFile::resize(off_t size) {
     if (size < 0) return -EINVAL;
     if (size > largest_file) return -EFBIG;
-    if (size == inode_.length) return 0;
-    const ww_file_change change = change_at(WW_RESIZE, size);
-    if (size > inode_.length && disk_faults().fail_if_full(change)) return after_retry(-ENOSPC);
-    if (const long error =
-            checked_real_result(call_kernel({SYS_ftruncate, {real_.number(), size}})))
-        return error;
-    report_change(change);
-    inode_.length = size;
-    inode_.note_write();
+    if (size != inode_.length) {
+        const ww_file_change change = change_at(WW_RESIZE, size);
+        if (size > inode_.length && disk_faults().fail_if_full(change)) return after_retry(-ENOSPC);
+        if (const long error = checked_real_result(pass_on({SYS_ftruncate, {0, size}})))
+            return error;
+        report_change(change);
+    }
+    inode_.set_length(size);
     return 0;
 }
 
@@ -173,17 +170,12 @@ long DiskFile::allocate(const SystemCall& call) {
     if (!can_write()) return -EBADF;
     if ((mode & ~FALLOC_FL_KEEP_SIZE) != 0) refuse_call("with the mode " + std::to_string(mode));
     if (offset > largest_file - size) return -EFBIG;
-    if (offset + size <= inode_.length) return 0;
-    // A reservation beyond the end changes nothing that a program can see, but it needs room.
-    if (mode == FALLOC_FL_KEEP_SIZE && !disk_faults().is_full()) return 0;
-    return resize(offset + size);
-}
-
-// map_memory() has refused a shared mapping for writing, so the kernel can do the rest.
-long DiskFile::map(SystemCall call) const {
-    if (!can_read()) return -EACCES;
-    call.arguments[4] = real_.number();
-    return call_kernel(call);
+    // A reservation beyond the end leaves the size alone, but it fails on a full disk, too.
+    const bool is_like_resize = mode != FALLOC_FL_KEEP_SIZE || disk_faults().is_full();
+    if (offset + size > inode_.length && is_like_resize)
+        if (const long error = resize(offset + size)) return error;
+    inode_.allocate(offset, offset + size);
+    return 0;
 }
 
 }  // namespace ww::threads

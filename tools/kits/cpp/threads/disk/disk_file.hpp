@@ -18,8 +18,6 @@ class DiskFile final : public OpenEntry {
     long resize(off_t size);
 
   private:
-    bool can_read() const { return (flags & O_ACCMODE) != O_WRONLY; }
-    bool can_write() const { return (flags & O_ACCMODE) != O_RDONLY; }
     ww_file_change change_at(std::uint32_t kind, off_t offset) const;
 
     long transfer(const SystemCall& call);
@@ -28,11 +26,8 @@ class DiskFile final : public OpenEntry {
     long write_bytes(std::string_view bytes, off_t offset);
     long seek(off_t distance, int origin);
     long allocate(const SystemCall& call);
-    long map(SystemCall call) const;
 
     Inode& inode_;
-    KernelDescriptor real_;
-    int sync_flags_;  // O_SYNC, O_DSYNC, or 0
     off_t position_ = 0;
 };
 

@@ -46,6 +46,7 @@ DiskVolume::DiskVolume(const ww_start& start)
             const mode_t mode = S_ISDIR(real.st_mode) ? mode_of_found_folder : mode_of_found_file;
             inode = std::make_shared<Inode>(file.number, mode);
             if (!inode->is_folder()) inode->length = real.st_size;
+            inode->allocate(0, inode->length);  // the model keeps neither holes nor reservations
         }
         add_name(prefix_below(disk_folder) + file.path, inode);
     }
@@ -199,16 +200,24 @@ std::vector<std::string> DiskVolume::paths_below(const std::string& folder) cons
 void DiskVolume::add_name(const std::string& path, const std::shared_ptr<Inode>& inode) {
     inodes_[path] = inode;
     inode->paths.push_back(path);
+    note_change_of_name(path);
 }
 
 std::shared_ptr<Inode> DiskVolume::remove_name(const std::string& path) {
     std::shared_ptr<Inode> inode = inodes_.extract(path).mapped();
     inode->paths.erase(std::find(inode->paths.begin(), inode->paths.end(), path));
+    note_change_of_name(path);
     return inode;
 }
 
+// A folder counts as written when a name in it comes or goes.
+void DiskVolume::note_change_of_name(const std::string& path) {
+    const auto folder = inodes_.find(parent_of(path));
+    if (folder != inodes_.end()) folder->second->note_write();
+}
+
 struct statfs description_of_disk() {
-    constexpr long block_size = 4096, blocks = (1L << 40) / block_size;
+    constexpr long blocks = (1L << 40) / block_size;
     constexpr long flags_are_valid = 0x20;  // without this, statvfs() would read /proc/mounts
     struct statfs disk {};
     disk.f_type = EXT4_SUPER_MAGIC;

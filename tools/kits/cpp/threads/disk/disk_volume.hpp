@@ -42,6 +42,7 @@ class DiskVolume final : public Volume {
     std::vector<std::string> paths_below(const std::string& folder) const;
     void add_name(const std::string& path, const std::shared_ptr<Inode>& inode);
     std::shared_ptr<Inode> remove_name(const std::string& path);
+    void note_change_of_name(const std::string& path);
 
     KernelDescriptor real_folder_;
     std::map<std::string, std::shared_ptr<Inode>> inodes_;  // by path

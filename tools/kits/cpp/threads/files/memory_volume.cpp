@@ -20,10 +20,7 @@ class MemoryEntry final : public OwnEntry {
     std::string path() const override { return path_; }
     void move_to(const std::string& new_path) { path_ = new_path; }
 
-    // A duplicate would share its position and its flags, so each descriptor opens this path.
-    std::string path_in_kernel() const {
-        return "/proc/self/fd/" + std::to_string(memory_.number());
-    }
+    std::string path_in_kernel() const { return memory_.path(); }
 
     // Appends the content of a real file.
     long copy_from(const std::string& real_path) const {
@@ -49,11 +46,14 @@ class MemoryEntry final : public OwnEntry {
         return descriptor;
     }
 
-    off_t size() const override {
+    struct stat status_of_memory() const {
         struct stat real {};
         call_kernel({SYS_fstat, {memory_.number(), as_argument(&real)}});
-        return real.st_size;
+        return real;
     }
+
+    off_t size() const override { return status_of_memory().st_size; }
+    off_t allocated_size() const override { return status_of_memory().st_blocks * S_BLKSIZE; }
 
     std::string path_;
     KernelDescriptor memory_;
@@ -108,6 +108,12 @@ PathEntry MemoryVolume::make_entry(const std::string& path, mode_t mode) {
     return look_up(path, 0);
 }
 
+long MemoryVolume::create(const std::string& path, int flags, mode_t mode) {
+    if (!has_no_name(flags)) return Volume::create(path, flags, mode);
+    const auto nameless = std::make_shared<MemoryEntry>("", ++last_number_, with_usual_umask(mode));
+    return open(path, {0, nameless->status(), nameless}, flags);
+}
+
 // Copies a real file into memory, so that it stays as it is.
 PathEntry MemoryVolume::make_writable(const std::string& path) {
     PathEntry entry = look_up(path, 0);
@@ -123,7 +129,8 @@ long MemoryVolume::open(const std::string& path, const PathEntry& entry, int fla
     if (entry.is_folder())
         return install(std::make_shared<OpenFolder>(*this, path, entry, flags), flags);
     if (!entry.own) return open_in_kernel(path, entry, flags);
-    const long descriptor = open_in_kernel(changes_.at(path)->path_in_kernel(), entry, flags);
+    const auto& file = static_cast<const MemoryEntry&>(*entry.own);
+    const long descriptor = open_in_kernel(file.path_in_kernel(), entry, flags);
     if (descriptor < 0) MemoryEntry::refuse_further_file();
     return descriptor;
 }
@@ -135,6 +142,7 @@ long MemoryVolume::remove(const std::string& path, mode_t type) {
     if (entry.is_folder() && type != S_IFDIR) return -EISDIR;
     if (!entry.is_folder() && type == S_IFDIR) return -ENOTDIR;
     if (entry.is_folder() && list(path).size() > dots) return -ENOTEMPTY;
+    if (entry.own) changes_.at(path)->move_to("");
     hide(path);
     return 0;
 }

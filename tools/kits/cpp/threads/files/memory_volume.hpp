@@ -17,6 +17,7 @@ class MemoryVolume final : public Volume {
     PathEntry look_up(const std::string& path, int flags) override;
     std::vector<Listed> list(const std::string& folder) override;
     PathEntry make_entry(const std::string& path, mode_t mode) override;
+    long create(const std::string& path, int flags, mode_t mode) override;
     PathEntry make_writable(const std::string& path) override;
     long open(const std::string& path, const PathEntry& entry, int flags) override;
     long remove(const std::string& path, mode_t type) override;

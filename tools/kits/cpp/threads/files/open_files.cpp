@@ -1,5 +1,6 @@
 // Answers the calls for an open file, mostly through the real kernel, and those for an open folder.
 #include <dirent.h>
+#include <linux/fs.h>
 #include <poll.h>
 #include <sys/ioctl.h>
 #include <sys/syscall.h>
@@ -21,16 +22,23 @@ std::vector<const OpenEntry*>& lock_holders() {
     return *holders;
 }
 
+// Returns what F_GETFL tells for the flags of open().
+int lasting_flags(int open_flags) {
+    constexpr int large_file = 0100000;  // Linux adds O_LARGEFILE, which the C library defines as 0
+    constexpr int lasting = O_ACCMODE | O_APPEND | O_ASYNC | O_DIRECT | O_DIRECTORY | O_NOATIME |
+                            O_NOFOLLOW | O_PATH | O_SYNC | O_TMPFILE;
+    return (open_flags & lasting) | ((open_flags & O_PATH) == 0 ? large_file : 0);
+}
+
+long open_real_folder(const std::string& path, int open_flags) {
+    return call_kernel({SYS_open, {as_argument(path.c_str()), open_flags & O_PATH}});
+}
+
 class KernelFile final : public OpenEntry {
   public:
-    KernelFile(const std::string& real_path, const PathEntry& entry, int open_flags, long real)
-        : OpenEntry(real_path, entry, open_flags), real_(real) {}
+    using OpenEntry::OpenEntry;
 
-    struct stat status() const override {
-        struct stat found = OpenEntry::status();
-        if (own() == nullptr) pass_on({SYS_fstat, {0, as_argument(&found)}}, 0);
-        return found;
-    }
+    bool allows_unseen_writes() const override { return !is_protected(); }
 
     // Passes the calls for the file's contents to the kernel, with the real descriptor in place of
     // the simulated one. Returns nullopt for a call that gets the answer of all descriptors.
@@ -48,47 +56,49 @@ class KernelFile final : public OpenEntry {
             case SYS_pread64:
             case SYS_preadv:
             case SYS_lseek:
-                return pass_on(call, 0);
+                return pass_on(call);
             case SYS_mmap:
                 return pass_on(call, 4);  // mmap() has the descriptor as its fifth argument
             case SYS_fcntl:
-                if (call.integer(1) != F_SETFL) return std::nullopt;
-                // Only O_APPEND is passed on, because it decides where the kernel puts a write.
-                return pass_on({SYS_fcntl, {0, F_SETFL, call.integer(2) & O_APPEND}}, 0);
+                if (call.integer(1) != F_SETFL) return OpenEntry::answer(call);
+                // Of a file in memory, the kernel only needs to know where it puts a write.
+                return pass_on(
+                    {SYS_fcntl, {0, F_SETFL, call.integer(2) & (own() ? O_APPEND : ~O_ASYNC)}});
             case SYS_ioctl:
-                if (call.integer(1) != FIONREAD) return std::nullopt;
-                return pass_on(call, 0);
+                return call.integer(1) == FIONREAD ? pass_on(call) : OpenEntry::answer(call);
             default:
                 return OpenEntry::answer(call);
         }
     }
 
   private:
+    bool is_protected() const {
+        return own() == nullptr && type == S_IFREG && are_open_real_files_protected;
+    }
+
     long change(const SystemCall& call) const {
-        if (own() != nullptr) own()->note_write();
-        const bool is_real_file = own() == nullptr && type == S_IFREG;
-        return is_real_file && are_open_real_files_protected ? -EROFS : pass_on(call, 0);
+        if (is_protected()) return can_write() ? -EROFS : pass_on(call);
+        const long result = pass_on(call);
+        if (own() == nullptr) return result;
+        // Memory lacks some modes of fallocate(), which a disk has.
+        if (result == -EOPNOTSUPP) refuse_call("with the mode " + std::to_string(call.integer(1)));
+        if (result >= 0) own()->note_write();
+        return result;
     }
-
-    // `position` is that of the argument with the descriptor.
-    long pass_on(SystemCall call, std::size_t position) const {
-        call.arguments[position] = real_.number();
-        return call_kernel(call);
-    }
-
-    KernelDescriptor real_;
 };
 
 }  // namespace
 
-OpenEntry::OpenEntry(std::string first_path, PathEntry entry, int open_flags)
-    : first_path_(std::move(first_path)), entry_(std::move(entry)) {
-    flags = open_flags & (O_ACCMODE | O_APPEND);
+OpenEntry::OpenEntry(std::string first_path, PathEntry entry, int open_flags, long real)
+    : first_path_(std::move(first_path)), entry_(std::move(entry)), real_(real) {
+    if (!entry_.own) entry_.status = OpenEntry::status();  // the kernel may just have made the file
+    flags = lasting_flags(open_flags);
     type = entry_.status.st_mode & S_IFMT;
 }
 
 OpenEntry::~OpenEntry() {
     lock(LOCK_UN);
+    if (record_locks_) note_change();
 }
 
 std::uint32_t OpenEntry::readiness() const {
@@ -96,25 +106,115 @@ std::uint32_t OpenEntry::readiness() const {
 }
 
 struct stat OpenEntry::status() const {
-    return entry_.own ? entry_.own->status() : entry_.status;
+    if (entry_.own) return entry_.own->status();
+    struct stat found = entry_.status;
+    pass_on({SYS_fstat, {0, as_argument(&found)}});
+    return found;
+}
+
+void OpenEntry::note_close() {
+    if ((flags & O_PATH) == 0 && release_locks_of_process(entry_.status)) note_change();
 }
 
 std::optional<long> OpenEntry::answer(const SystemCall& call) {
+    constexpr int flags_of_range =
+        SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
+    const int last = call.integer(3);
     switch (call.number) {
+        case SYS_fcntl:
+            return control(call);
+        case SYS_ioctl:
+            return own() == nullptr ? control_real_device(call) : std::nullopt;
         case SYS_flock:
             return lock(call.integer(1));
         case SYS_fsync:
         case SYS_fdatasync:
+            if (type == S_IFCHR) return -EINVAL;
             return own() == nullptr ? 0 : own()->sync(call.number);
         case SYS_fchmod:
             return change_permissions(own(), call.arguments[1]);
-        case SYS_fchown:           // owners aren't kept; SQLite calls this if it runs as root
-        case SYS_fadvise64:        // this is only advice
+        case SYS_fchown:
+            return change_owner(call);
+        case SYS_fadvise64:  // this is only advice
+            return call.arguments[2] < 0 || last < 0 || last > POSIX_FADV_NOREUSE ? -EINVAL : 0;
         case SYS_sync_file_range:  // this makes nothing durable
-            return 0;
+            if (call.arguments[1] < 0 || call.arguments[2] < 0) return -EINVAL;
+            return (last & ~flags_of_range) != 0 ? -EINVAL : 0;
         default:
             return std::nullopt;
     }
+}
+
+long OpenEntry::pass_on(SystemCall call, std::size_t position) const {
+    call.arguments[position] = real_.number();
+    return call_kernel(call);
+}
+
+// Answers the commands of fcntl() that are special to files. Returns nullopt for any other.
+std::optional<long> OpenEntry::control(const SystemCall& call) {
+    switch (call.integer(1)) {
+        case F_GETLK:
+        case F_SETLK:
+        case F_SETLKW:
+        case F_OFD_GETLK:
+        case F_OFD_SETLK:
+        case F_OFD_SETLKW:
+            return lock_records(call);
+        case F_GET_RW_HINT:
+        case F_SET_RW_HINT:
+        case F_GET_SEALS:
+        case F_ADD_SEALS:
+        case F_GETPIPE_SZ:
+        case F_SETPIPE_SZ:
+            if (own() == nullptr) return pass_on(call);
+            return std::nullopt;
+        default:
+            return std::nullopt;
+    }
+}
+
+// Answers ioctl() for a real file or folder. Returns nullopt for a request that the kernel must not
+// get, because it has one of the server's descriptors, or could change a protected file.
+std::optional<long> OpenEntry::control_real_device(SystemCall call) const {
+    const auto request = static_cast<unsigned>(call.integer(1));
+    const bool may_change = can_write() && !are_open_real_files_protected;
+    if (_IOC_DIR(request) == _IOC_WRITE && !may_change) return std::nullopt;
+    if (request == FICLONERANGE || request == FIDEDUPERANGE) return std::nullopt;
+    if (request == FICLONE) {
+        const std::shared_ptr<OpenEntry> source = open_entry_at(call.integer(2));
+        call.arguments[2] = source ? source->real_.number() : -1;
+    }
+    return pass_on(call);
+}
+
+// Answers fchown(), if that changes nothing. SQLite makes such a call if it runs as root.
+long OpenEntry::change_owner(const SystemCall& call) const {
+    const struct stat found = status();
+    for (const auto& [wanted, present] :
+         {std::pair(call.integer(1), found.st_uid), std::pair(call.integer(2), found.st_gid)})
+        if (wanted != -1 && wanted != static_cast<int>(present)) refuse_call("with another owner");
+    return 0;
+}
+
+// Answers fcntl() with a command such as F_SETLK. The stand-in has neither the position nor the
+// size of this file, so the range must count from the start.
+long OpenEntry::lock_records(const SystemCall& call) {
+    auto* const given = call.pointer<struct flock>(2);
+    if (given == nullptr) return -EFAULT;
+    struct flock range = *given;
+    if (range.l_whence == SEEK_CUR) range.l_start += answer({SYS_lseek, {0, 0, SEEK_CUR}}).value();
+    if (range.l_whence == SEEK_END) range.l_start += status().st_size;
+    if (range.l_whence == SEEK_CUR || range.l_whence == SEEK_END) range.l_whence = SEEK_SET;
+    if (!record_locks_) record_locks_.emplace(*this);
+    const int command = call.integer(1);
+    if (const long error = record_locks_->answer(command, range)) return error;
+    if (command != F_GETLK && command != F_OFD_GETLK)
+        note_change();  // a thread may wait for a part that has just become free
+    else if (range.l_type == F_UNLCK)
+        given->l_type = F_UNLCK;
+    else
+        *given = range;
+    return 0;
 }
 
 bool OpenEntry::is_locked_against(int mode) const {
@@ -148,10 +248,18 @@ long OpenEntry::lock(int operation) {
     return 0;
 }
 
+OpenFolder::OpenFolder(Volume& volume, const std::string& first_path, const PathEntry& entry,
+                       int open_flags)
+    : OpenEntry(first_path, entry, open_flags,
+                entry.own ? -1 : open_real_folder(first_path, open_flags)),
+      volume_(volume) {}
+
 std::optional<long> OpenFolder::answer(const SystemCall& call) {
     if (call.number == SYS_getdents64) return list(call);
     if (call.number == SYS_lseek) return seek(call);
     if (call.number == SYS_pread64 || call.number == SYS_preadv) return -EISDIR;
+    if (call.number == SYS_pwrite64 || call.number == SYS_pwritev || call.number == SYS_fallocate)
+        return -EBADF;
     return OpenEntry::answer(call);
 }
 
@@ -192,10 +300,18 @@ long OpenFolder::list(const SystemCall& call) {
 }
 
 long open_in_kernel(const std::string& real_path, const PathEntry& entry, int flags) {
-    const long access = flags & (O_ACCMODE | O_APPEND | O_TRUNC);
-    const long real = call_kernel({SYS_open, {as_argument(real_path.c_str()), access}});
+    // No crash touches these files, so waiting for the real disk would only cost time.
+    const long passed = flags & (entry.own ? O_ACCMODE | O_APPEND | O_TRUNC : ~O_SYNC);
+    const long real = call_kernel(
+        {SYS_open, {as_argument(real_path.c_str()), passed, entry.status.st_mode & ALLPERMS}});
     if (real < 0) return real;
     return install(std::make_shared<KernelFile>(real_path, entry, flags, real), flags);
+}
+
+std::shared_ptr<OpenEntry> open_entry_at(int number) {
+    const std::shared_ptr<Descriptor> descriptor = descriptor_or_path_at(number);
+    if (!descriptor || descriptor->can_be_watched()) return nullptr;
+    return std::static_pointer_cast<OpenEntry>(descriptor);
 }
 
 void protect_open_real_files() {
@@ -203,7 +319,7 @@ void protect_open_real_files() {
 }
 
 long find_open_folder(int number, std::string& path) {
-    const std::shared_ptr<Descriptor> descriptor = descriptor_at(number);
+    const std::shared_ptr<Descriptor> descriptor = descriptor_or_path_at(number);
     if (!descriptor) return -EBADF;
     if (descriptor->type != S_IFDIR) return -ENOTDIR;
     path = static_cast<const OpenFolder&>(*descriptor).path();

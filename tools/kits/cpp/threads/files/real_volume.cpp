@@ -2,9 +2,9 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <sys/syscall.h>
+#include <unistd.h>
 
 #include <algorithm>
-#include <climits>
 #include <threads/files/open_files.hpp>
 #include <threads/files/real_volume.hpp>
 
@@ -15,21 +15,12 @@ namespace {
 // The server may rename a real folder while it is open, so this asks the kernel for its path.
 class OpenRealFolder final : public OpenFolder {
   public:
-    OpenRealFolder(Volume& volume, const std::string& first_path, const PathEntry& entry,
-                   int open_flags)
-        : OpenFolder(volume, first_path, entry, open_flags),
-          real_(call_kernel({SYS_open, {as_argument(first_path.c_str()), O_PATH}})) {}
+    using OpenFolder::OpenFolder;
 
     std::string path() const override {
-        const std::string link = "/proc/self/fd/" + std::to_string(real_.number());
-        std::string target(PATH_MAX, '\0');
-        const long size = call_kernel(
-            {SYS_readlink, {as_argument(link.c_str()), as_argument(target.data()), PATH_MAX}});
-        return size < 0 ? OpenFolder::path() : target.substr(0, static_cast<std::size_t>(size));
+        const std::string target = link_target();
+        return target.empty() ? OpenFolder::path() : target;
     }
-
-  private:
-    KernelDescriptor real_;
 };
 
 }  // namespace
@@ -64,21 +55,26 @@ std::vector<Listed> RealVolume::list(const std::string& folder) {
     return names;
 }
 
+// Only a folder comes here, because create() makes the files.
 PathEntry RealVolume::make_entry(const std::string& path, mode_t mode) {
-    const long name = as_argument(path.c_str());
-    const long permissions = mode & ALLPERMS;
-    if (S_ISDIR(mode)) {
-        const long error = call_kernel({SYS_mkdir, {name, permissions}});
-        return error != 0 ? failed_entry(error) : look_up(path, 0);
-    }
-    const KernelDescriptor created(call_kernel({SYS_open, {name, O_CREAT | O_EXCL, permissions}}));
-    return created.number() < 0 ? failed_entry(created.number()) : look_up(path, 0);
+    const long error = call_kernel({SYS_mkdir, {as_argument(path.c_str()), mode & ALLPERMS}});
+    return error != 0 ? failed_entry(error) : look_up(path, 0);
+}
+
+// This takes one call, because another run may make the same file meanwhile, and because the new
+// file's permissions may forbid opening it again.
+long RealVolume::create(const std::string& path, int flags, mode_t mode) {
+    PathEntry wanted;
+    wanted.status.st_mode = mode;
+    return open_in_kernel(path, wanted, flags);
 }
 
 long RealVolume::open(const std::string& path, const PathEntry& entry, int flags) {
-    if (entry.is_folder())
-        return install(std::make_shared<OpenRealFolder>(*this, path, entry, flags), flags);
-    return open_in_kernel(path, entry, flags);
+    if (!entry.is_folder()) return open_in_kernel(path, entry, flags);
+    const long needed = (flags & O_PATH) != 0 ? F_OK : R_OK;
+    if (const long error = call_kernel({SYS_access, {as_argument(path.c_str()), needed}}))
+        return error;
+    return install(std::make_shared<OpenRealFolder>(*this, path, entry, flags), flags);
 }
 
 long RealVolume::remove(const std::string& path, mode_t type) {
@@ -104,6 +100,10 @@ void RealVolume::warn_of_folder(const std::string& name) {
 PathEntry ReadOnlyVolume::make_entry(const std::string& path, mode_t /*mode*/) {
     if (look_up(path, AT_SYMLINK_NOFOLLOW).error == 0) return failed_entry(-EEXIST);
     return failed_entry(deny(path));
+}
+
+long ReadOnlyVolume::create(const std::string& path, int /*flags*/, mode_t /*mode*/) {
+    return deny(path);
 }
 
 PathEntry ReadOnlyVolume::make_writable(const std::string& path) {

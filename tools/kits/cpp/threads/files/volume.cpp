@@ -15,18 +15,17 @@ OwnEntry::OwnEntry(ino_t number, mode_t first_mode) : number_(number), mode_(fir
 }
 
 struct stat OwnEntry::status() const {
-    constexpr long block_size = 4096, sector_size = 512;
     static const auto user = static_cast<uid_t>(call_kernel({SYS_geteuid}));
     static const auto group = static_cast<gid_t>(call_kernel({SYS_getegid}));
     struct stat simulated {};
     simulated.st_ino = number_;
     simulated.st_mode = mode_;
-    simulated.st_nlink = 1;
+    simulated.st_nlink = path().empty() ? 0 : 1;
     simulated.st_uid = user;
     simulated.st_gid = group;
     simulated.st_size = size();
     simulated.st_blksize = block_size;
-    simulated.st_blocks = (simulated.st_size + sector_size - 1) / sector_size;
+    simulated.st_blocks = allocated_size() / S_BLKSIZE;
     simulated.st_atim = simulated.st_mtim = simulated.st_ctim = written_at_;
     return simulated;
 }
@@ -37,6 +36,12 @@ void OwnEntry::set_permissions(mode_t permissions) {
 
 void OwnEntry::note_write() {
     written_at_ = reading_of(CLOCK_REALTIME);
+}
+
+long Volume::create(const std::string& path, int flags, mode_t mode) {
+    if (has_no_name(flags)) refuse_call("with O_TMPFILE");
+    const PathEntry entry = make_entry(path, mode);
+    return entry.error != 0 ? entry.error : open(path, entry, flags);
 }
 
 long Volume::link(const std::string& /*from*/, const std::string& /*to*/) {

@@ -3,6 +3,7 @@
 // Paths are absolute, and have no "." or "..". An error is a negative result.
 #pragma once
 
+#include <fcntl.h>
 #include <sys/stat.h>
 
 #include <memory>
@@ -11,6 +12,8 @@
 #include <vector>
 
 namespace ww::threads {
+
+inline constexpr long block_size = 4096;
 
 // A file or a folder that the kit describes itself, because the real number and times would differ
 // from run to run.
@@ -22,7 +25,7 @@ class OwnEntry {
     OwnEntry& operator=(const OwnEntry&) = delete;
     virtual ~OwnEntry() = default;
 
-    // Returns the current path, which is empty if the entry was removed from the simulated disk.
+    // Returns the current path, which is empty if the entry was removed.
     virtual std::string path() const = 0;
     virtual struct stat status() const;
     // Answers SYS_fsync or SYS_fdatasync.
@@ -35,6 +38,8 @@ class OwnEntry {
 
   protected:
     virtual off_t size() const = 0;
+    // Returns the bytes that it occupies. Holes don't count, but reserved space does.
+    virtual off_t allocated_size() const = 0;
 
   private:
     ino_t number_;
@@ -75,6 +80,9 @@ class Volume {
 
     // Makes an empty file or folder.
     virtual PathEntry make_entry(const std::string& path, mode_t mode) = 0;
+    // Makes and opens a file, and returns its descriptor or an error. With O_TMPFILE, `path` is
+    // that of its folder.
+    virtual long create(const std::string& path, int flags, mode_t mode);
     // Returns the file that takes the server's writes. REQUIRES: the file exists.
     virtual PathEntry make_writable(const std::string& path) { return look_up(path, 0); }
     // Opens what lies at a path, and returns its descriptor or an error. REQUIRES: it exists.
@@ -97,6 +105,11 @@ class Volume {
     long check_parent(const std::string& path);
     static void warn(const std::string& sentence);
 };
+
+// Returns whether the flags of open() ask for a file without a name.
+inline bool has_no_name(int flags) {
+    return (flags & O_TMPFILE) == O_TMPFILE;
+}
 
 // Joins a path to the folder in which it begins, and resolves "." and ".." by their letters.
 std::string absolute_path(const std::string& folder, std::string_view path);
