@@ -98,7 +98,7 @@ class Operations(CheckTest):
         self.expect(PASSED, json.dumps([put, clear, get]), codes)
         self.expect(NOT_LINEARIZABLE, json.dumps([put, clear, get | {"Output": "a"}]), codes)
         self.expect(PASSED, json.dumps([put, get | {"Return": 2**63 - 1}]), codes)
-        self.expect(PASSED, json.dumps([put | {"Output": "old"}]), codes, says="result")
+        self.expect(PASSED, json.dumps([put | {"Output": "old"}]), codes, says="'Output'")
 
     def test_a_list_must_be_the_whole_file(self) -> None:
         self.expect(REFUSED, json.dumps({"operations": [PUT, GET]}), says="jq .operations")
@@ -236,6 +236,35 @@ class Spellings(CheckTest):
         self.expect(PASSED, edn(("txn", '[[:w 1 "w"]]', '[[:w 1 "w"]]')))
         appends = "op,key,value,start,end\nappend,x,0,1,2\nappend,x,7,3,4\n"
         self.expect(PASSED, appends + "get,x,07,5,6\n")
+
+
+class NamesOfFields(CheckTest):
+    def test_an_assumption_is_no_ignored_field_or_line(self) -> None:
+        for name, text in [("spelling", edn(("write", "1", "1"), ("read", "nil", '"1"'))),
+                           ("false", json_lines(PUT, GET | {"ok": False})),
+                           ("rounded-times", TABLE.format("a").replace("40", "1.77262E+12"))]:
+            output = self.expect(UNDECIDED, text, says="ignored nothing; made 1 assumption")
+            self.assertNotIn(f"'{name}'", output)
+            ignored = json.loads(self.expect(UNDECIDED, text, "--json"))["ignored"]
+            self.assertEqual((ignored["fields"], ignored["lines"]), (0, 0))
+            self.assertEqual([(first["name"], first["matters"]) for first in ignored["first"]],
+                             [(name, True)])
+            self.expect(PASSED, text, f"--ignore {name}")
+
+    def test_a_field_has_the_name_that_the_file_gives_it(self) -> None:
+        call = dict(client=1, type="invoke", op="cas", value=[None, 1])
+        end = dict(client=1, type="ok")
+        register = "--model cas-register"
+        for ours, theirs, options, text in [
+                ("error", "err", "", json_lines(PUT, GET | {"err": "ErrNoKey"})),
+                ("v", "value", register, json_lines(call, end | {"value": False})),
+                ("k", "key", register, json_lines(call, end | {"key": "x"})),
+                ("value", "val", "--field value=val",
+                 edn(("write", "1", "2")).replace(":value", ":val"))]:
+            self.expect(UNDECIDED, text, options, f"(first: '{theirs}' in line 2)")
+            for name in ours, theirs:
+                self.expect(PASSED, text, f"{options} --ignore {name}")
+        self.expect(PASSED, json_lines(PUT | {"output": "old"}), says="'output' in line 1")
 
 
 class LetterCase(CheckTest):

@@ -87,6 +87,13 @@ void Padding::add_row(const RawCells& row) {
         for (const auto width : {&Widths::indent, &Widths::from_previous, &Widths::to_end,
                                  &Widths::from_start, &Widths::whole})
             column.narrowest.*width = std::min(column.narrowest.*width, widths.*width);
+        if (width_of_text(row[i]) > 0) {
+            const Margins extra = extra_margins(row[i], common);
+            column.indented += extra.before > 0 ? 1 : 0;
+            column.followed += extra.after > 0 ? 1 : 0;
+            column.surrounded += extra.before > 0 && extra.after > 0 ? 1 : 0;
+            column.is_lopsided |= extra.before > extra.after + 1 || extra.after > extra.before + 1;
+        }
         if (column.has_extra_spaces || !has_extra_spaces(row[i], common)) continue;
         column.has_extra_spaces = true;
         ++columns_with_spaces_;
@@ -118,9 +125,16 @@ RawCells Padding::cells_with_spaces(const RawCells& row) const {
         if (row[i].substr(margins.before).starts_with('"')) continue;
         const Margins extra = extra_margins(row[i], common);
         const Widths unaligned = unaligned_spaces(row, i);
-        const std::size_t before =
+        std::size_t before =
             std::min({extra.before, unaligned.indent, unaligned.from_previous, unaligned.to_end});
-        const std::size_t after = std::min(extra.after, unaligned.from_start);
+        std::size_t after = std::min(extra.after, unaligned.from_start);
+        // Of "a   " and " a  ", only the second has a space that may be data. So the whole width
+        // explains only the side on which most cells are padded, or both in a centered column.
+        const Column& column = columns_[i];
+        const bool is_centered = column.surrounded > 0 && !column.is_lopsided;
+        const bool is_left_aligned = column.followed >= column.indented;
+        if (is_centered || is_left_aligned) after = std::min(after, unaligned.whole);
+        if (is_centered || !is_left_aligned) before = std::min(before, unaligned.whole);
         if (margins.before == row[i].size()) {
             cells[i] = row[i].substr(0, std::min(before, unaligned.whole));
         } else if (before + after > 0) {

@@ -37,7 +37,12 @@ class Padding {
     };
     struct Column {
         Widths narrowest;
-        bool has_extra_spaces = false;  // true if a cell has more than the rest of its row
+        // How many texts have more spaces than the rest of their row: before, after, or both.
+        std::size_t indented = 0;
+        std::size_t followed = 0;
+        std::size_t surrounded = 0;
+        bool is_lopsided = false;  // true if some text is not in the middle of its cell
+        bool has_extra_spaces = false;
     };
 
     static Widths widths_of(const RawCells& row, std::size_t column);
