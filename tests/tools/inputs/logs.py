@@ -182,6 +182,11 @@ class Etcd(CheckTest):
         ranges = ETCD.replace("INFO:", "[n1,r5/1]") + other.replace("INFO:", "[n1,r6/1]")
         self.expect(PASSED, ranges, "--field group=r", says="2 groups")
 
+    def test_a_server_may_stay_in_term_zero(self) -> None:
+        first, rest = ETCD.split("\n", 1)
+        text = f"{first}\na1 became pre-candidate at term 0\n{rest}"
+        self.expect(UNSAFE, text + "c3 became leader at term 12\n")
+
     def test_the_trace(self) -> None:
         text = step(1, "BecomeLeader", 4) + step(1, "Commit", 4, 2, commit=2)
         text += step(2, "Ready", 4, vote="1")
@@ -236,6 +241,17 @@ class Hashicorp(CheckTest):
         self.expect(UNSAFE, [text, election("b:1", 2)])
         self.expect(UNDECIDED, [text.replace(" in term 2", ""), election("b:1", 2)])
 
+    def test_the_line_of_a_candidate_needs_no_term(self) -> None:
+        def win(address: str, term: int) -> str:
+            return election(address, term).replace(f" term={term}\n", "\n")
+        self.expect(UNSAFE, [win("a:1", 2), win("b:1", 2)], says="election_safety")
+        self.expect(UNSAFE, [win("a:1", 2) + win("a:1", 3), win("b:1", 3)])
+        self.expect(PASSED, [win("a:1", 2) + win("a:1", 4), win("b:1", 3)])
+        self.expect(UNDECIDED, win("a:1", 3) + win("b:1", 2) + win("a:1", 2), says="several runs")
+        for code, term in (UNSAFE, 2), (UNDECIDED, 3):
+            pairs = zip(win("a:1", 2).splitlines(), win("b:1", term).splitlines())
+            self.expect(code, "".join(f"{line}\n" for pair in pairs for line in pair))
+
     def test_a_win_without_a_winner_is_not_lost(self) -> None:
         first, second = election("a:1", 2), election("b:1", 3) + "election won: term=2\n"
         self.expect(UNSAFE, [first, second])
@@ -261,6 +277,10 @@ class KRaft(CheckTest):
         attempt = transition(2, "Leader(epoch=2)").replace("Completed", "Attempting durable")
         self.expect(PASSED, first + attempt)
 
+    def test_a_server_may_stay_in_epoch_zero(self) -> None:
+        states = "Unattached(epoch=0)", "ProspectiveState(epoch=0)", "Leader(epoch=1)"
+        self.expect(UNSAFE, ["".join(transition(n, state) for state in states) for n in (1, 2)])
+
 
 class RaftRs(CheckTest):
     TIKV = '[2026/03/01 10:00:00.1 +00:00] [INFO] ["{1}"] [raft_id={0}] [region_id={2}]\n'
@@ -281,6 +301,11 @@ class RaftRs(CheckTest):
                 lines = start + [(2, message) for message in more]
                 text = "".join(form.format(*line, 9) for line in lines)
                 self.expect(code, text, says="(raft-rs)")
+
+    def test_a_server_may_stay_in_term_zero(self) -> None:
+        roles = "follower at term 0", "pre-candidate at term 0", "leader at term 1"
+        self.expect(UNSAFE, ["".join(f"became {role}, raft_id: {n}\n" for role in roles)
+                             for n in (1, 2)])
 
     def test_the_regions_of_tikv_are_groups(self) -> None:
         text = "".join(self.TIKV.format(n + 1, "became leader at term 6", n) for n in (44, 48))

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -27,9 +28,10 @@ class LibraryLineReader {
   private:
     struct Server {
         std::int64_t time = 0;   // of its latest event
-        raft::Term candidacy;    // the term in which it is a candidate, or 0
         raft::Term led;          // the latest term that it has led
         int term_decreases = 0;  // how often its term went back
+        // Set while it is a candidate. The term is 0 if the line about that has none.
+        std::optional<raft::Term> candidacy;
     };
 
     void take_etcd(ServerEvent event, std::string_view message);

@@ -227,9 +227,12 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
         event.kind = ServerEvent::Kind::leader;
     else
         event.kind = ServerEvent::Kind::other_role;
-    // Two signs of a second run in the same file: a server that has logged before is back in term
-    // 0, or it is a candidate in a term that it has already led.
-    const bool is_back_in_term_zero = *term == raft::Term{} && file_.before(event) != nullptr;
+    // Two signs of a second run in the same file: a server that had a term is back in term 0, or it
+    // is a candidate in a term that it has already led. Staying in term 0, as during the first
+    // pre-vote, is no such sign.
+    const ServerEvent* before = file_.before(event);
+    const bool is_back_in_term_zero =
+        *term == raft::Term{} && before != nullptr && before->term != raft::Term{};
     const bool campaigns_in_own_term = *term != raft::Term{} && role == "candidate" &&
                                        *term == servers_[{event.server, event.group}].led;
     if (is_back_in_term_zero || campaigns_in_own_term) note_possible_new_run();
@@ -300,17 +303,21 @@ void LibraryLineReader::take_hashicorp(ServerEvent event) {
     event.server = file_.server_named(name);
     Server& server = servers_[{event.server, event.group}];
     const ServerEvent* before = file_.before(event);
-    // Two signs of a second run: a server that has logged before starts without a log, or it
-    // campaigns in a term no higher than one that it has led.
+    // A sign of a second run: a server that has logged before starts without a log.
     if (role == "follower" && std::exchange(is_empty_start_, false) && before != nullptr)
         note_possible_new_run();
-    if (role == "candidate" && event.term <= server.led) note_possible_new_run();
     // If this is the server's first event, the file may have begun after its election, which is no
     // reason for a doubt.
     if (role == "leader" && !find_term_of_leader(event) && before != nullptr)
         file_.doubt(file_.this_line("unknown-term", "a leader whose term isn't logged"));
+    // Another sign: it campaigns in a term no higher than one that it has led. If a candidate's
+    // line has no term, only its win shows in which term it has campaigned.
+    const bool shows_campaign =
+        role == "candidate" || (role == "leader" && server.candidacy == raft::Term{});
+    if (shows_campaign && event.term != raft::Term{} && event.term <= server.led)
+        note_possible_new_run();
     if (role == "leader" && event.term != raft::Term{}) note_second_election_win(event);
-    server.candidacy = role == "candidate" ? event.term : raft::Term{};
+    server.candidacy = role == "candidate" ? std::optional(event.term) : std::nullopt;
     if (event.term == raft::Term{}) event.kind = ServerEvent::Kind::presence;
     add(event);
 }
@@ -330,16 +337,16 @@ void LibraryLineReader::note_second_election_win(const ServerEvent& win) {
 // Sets the term of a new leader of hashicorp/raft, and returns false if it is unknown. "election
 // won" has the term but no server, and "entering leader state" has the server but no term. In a
 // merged log, the lines of other servers may come between them. So if several wins are open, the
-// server's last candidacy decides.
+// server's last candidacy decides. If that has no term, the open wins must all be of the same term.
 bool LibraryLineReader::find_term_of_leader(ServerEvent& event) {
-    event.term = servers_[{event.server, event.group}].candidacy;
-    const auto win = unmatched_election_wins_.size() == 1
-                         ? unmatched_election_wins_.begin()
-                         : unmatched_election_wins_.find({event.group, event.term});
-    if (win != unmatched_election_wins_.end() && win->first.first == event.group) {
-        event.term = win->first.second;
-        unmatched_election_wins_.erase(win);
-    }
+    event.term = servers_[{event.server, event.group}].candidacy.value_or(raft::Term{});
+    auto& wins = unmatched_election_wins_;
+    const auto first = wins.lower_bound({event.group, raft::Term{}});
+    const auto end = wins.lower_bound({event.group + 1, raft::Term{}});
+    if (first != end && (std::next(first) == end ||
+                         (event.term == raft::Term{} && first->first == std::prev(end)->first)))
+        event.term = first->first.second;
+    if (const auto win = wins.find({event.group, event.term}); win != wins.end()) wins.erase(win);
     return event.term != raft::Term{};
 }
 
