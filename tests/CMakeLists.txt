@@ -54,6 +54,9 @@ whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${che
 set(check ${tests}/stored/595007a6/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/595007a6 stored TIER ci COMMAND ${check})
 whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
+set(check ${tests}/stored/4a4375fc/check ${whitewater} ${PROJECT_SOURCE_DIR})
+whitewater_script(stored/4a4375fc stored TIER ci COMMAND ${check})
+whitewater_script(stored/4a4375fc/cpp stored TIER ci COMMAND ${check} cpp_kit)
 foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
                 version_12 version_13)
   whitewater_script(stored/${version} stored
@@ -224,7 +227,7 @@ whitewater_script(project/killed tools TIER ci
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
-foreach(part budgets empty_files groups histories logs times)
+foreach(part budgets empty_files groups histories logs spaces times)
   whitewater_script(inputs/${part} tools COMMAND ${tests}/tools/inputs/${part}.py ${properties})
 endforeach()
 whitewater_script(inputs/real_etcd tools TIER ci
