@@ -34,7 +34,7 @@ struct LoggedEvent {
     std::string time_rest{};            // the digits that `time` lacks; see ExactTime
     std::string_view time_text{};       // for messages; empty if `time` says it all
     Datum::Kind key_kind = Datum::Kind::text;
-    // What the file calls the fields with the key and the value; empty if it has the usual names.
+    // The file's names for the fields of the key and the value; empty if they are the usual ones.
     std::string_view key_field{};
     std::string_view value_field{};
 

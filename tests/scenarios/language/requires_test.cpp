@@ -17,7 +17,7 @@ TEST(Requires, ListsFeaturesOrNothing) {
 TEST(Requires, HasOneRowForEachFeatureInItsOrder) {
     int number = 0;
     for (const FeatureRow& row : feature_rows) EXPECT_EQ(static_cast<int>(row.feature), number++);
-    EXPECT_EQ(number, static_cast<int>(Feature::forced_cluster) + 1);
+    EXPECT_EQ(number, static_cast<int>(Feature::frozen_clocks) + 1);
 }
 
 TEST(Requires, NamesAMistakeWithItsPlace) {

@@ -128,7 +128,7 @@ RawCells Padding::cells_with_spaces(const RawCells& row) const {
         std::size_t before =
             std::min({extra.before, unaligned.indent, unaligned.from_previous, unaligned.to_end});
         std::size_t after = std::min(extra.after, unaligned.from_start);
-        // Of "a   " and " a  ", only the second has a space that may be data. So the whole width
+        // The cell " a  " has a space that may be data, but "a   " has none. So the whole width
         // explains only the side on which most cells are padded, or both in a centered column.
         const Column& column = columns_[i];
         const bool is_centered = column.surrounded > 0 && !column.is_lopsided;

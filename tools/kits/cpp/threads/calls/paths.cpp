@@ -7,11 +7,11 @@
 #include <algorithm>
 #include <threads/calls/machine.hpp>
 #include <threads/calls/mounts.hpp>
-#include <threads/calls/named_path.hpp>
 #include <threads/calls/paths.hpp>
 #include <threads/calls/threading.hpp>
 #include <threads/disk/disk_volume.hpp>
 #include <threads/endings.hpp>
+#include <threads/files/named_path.hpp>
 #include <threads/files/open_files.hpp>
 
 namespace ww::threads {

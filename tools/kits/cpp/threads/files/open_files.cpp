@@ -25,8 +25,9 @@ std::vector<const OpenEntry*>& lock_holders() {
 // Returns what F_GETFL tells for the flags of open().
 int lasting_flags(int open_flags) {
     constexpr int large_file = 0100000;  // Linux adds O_LARGEFILE, which the C library defines as 0
-    constexpr int lasting = O_ACCMODE | O_APPEND | O_ASYNC | O_DIRECT | O_DIRECTORY | O_NOATIME |
-                            O_NOFOLLOW | O_PATH | O_SYNC | O_TMPFILE;
+    // O_TMPFILE includes O_DIRECTORY.
+    constexpr int lasting = O_ACCMODE | O_APPEND | O_ASYNC | O_DIRECT | O_NOATIME | O_NOFOLLOW |
+                            O_PATH | O_SYNC | O_TMPFILE;
     return (open_flags & lasting) | ((open_flags & O_PATH) == 0 ? large_file : 0);
 }
 
@@ -61,7 +62,7 @@ class KernelFile final : public OpenEntry {
                 return pass_on(call, 4);  // mmap() has the descriptor as its fifth argument
             case SYS_fcntl:
                 if (call.integer(1) != F_SETFL) return OpenEntry::answer(call);
-                // Of a file in memory, the kernel only needs to know where it puts a write.
+                // For a file in memory, the kernel only needs to know where to put a write.
                 return pass_on(
                     {SYS_fcntl, {0, F_SETFL, call.integer(2) & (own() ? O_APPEND : ~O_ASYNC)}});
             case SYS_ioctl:

@@ -5,8 +5,8 @@
 #include <charconv>
 #include <climits>
 #include <threads/calls/mounts.hpp>
-#include <threads/calls/named_path.hpp>
 #include <threads/endings.hpp>
+#include <threads/files/named_path.hpp>
 #include <threads/files/open_files.hpp>
 
 namespace ww::threads {

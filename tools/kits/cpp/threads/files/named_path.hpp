@@ -12,7 +12,7 @@ struct NamedPath {
     std::string path;  // absolute
 
     // These two describe the path as it was given. For "log/./", they are "." and true.
-    std::string_view last_name = "";
+    std::string_view last_name{};
     bool ends_with_slash = false;
 
     bool ends_with_dots() const { return last_name == "." || last_name == ".."; }
