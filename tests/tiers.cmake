@@ -9,6 +9,17 @@ list(FIND tiers ${WHITEWATER_TEST_TIER} highest)
 list(SUBLIST tiers 0 ${highest} running_tiers)
 list(APPEND running_tiers ${WHITEWATER_TEST_TIER})
 
+# The projects that tests build use ccache as anybody would, because tools/dev/with-ccache relies on
+# our options. With relative paths, all checkouts share the objects, such as those of the C++ kit.
+# Some tests have another home, so the cache's folder is named, too.
+find_program(CCACHE ccache)
+if(CCACHE)
+  execute_process(COMMAND ${CCACHE} --get-config cache_dir
+    OUTPUT_VARIABLE ccache_folder OUTPUT_STRIP_TRAILING_WHITESPACE)
+  set(shared_objects CMAKE_CXX_COMPILER_LAUNCHER=set:${CCACHE} CCACHE_DIR=set:${ccache_folder}
+    CCACHE_BASEDIR=set:${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=set:1)
+endif()
+
 # Adds a test that runs COMMAND in the project's root. A command that can't run on this machine
 # prints the reason as its last line, and exits with 77.
 function(whitewater_script name label)
@@ -28,7 +39,8 @@ function(whitewater_script name label)
   endif()
   add_test(NAME ${name} COMMAND ${ARG_COMMAND} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES
-    LABELS "${label}" SKIP_RETURN_CODE 77 TIMEOUT ${seconds} COST ${cost} ${ARG_PROPERTIES})
+    LABELS "${label}" SKIP_RETURN_CODE 77 TIMEOUT ${seconds} COST ${cost}
+    ENVIRONMENT_MODIFICATION "${shared_objects}" ${ARG_PROPERTIES})
 endfunction()
 
 # Adds a test that only says why some tests don't run.

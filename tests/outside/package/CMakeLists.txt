@@ -3,11 +3,6 @@ set(here ${CMAKE_CURRENT_SOURCE_DIR})
 set(out ${CMAKE_CURRENT_BINARY_DIR})
 set(everything ${out}/prefix/everything)
 set(compiler CXX=${CMAKE_CXX_COMPILER} CXXFLAGS=${CMAKE_CXX_FLAGS})
-# These projects use ccache as anybody would, because tools/dev/with-ccache relies on our options.
-find_program(CCACHE ccache)
-if(CCACHE)
-  list(APPEND compiler CMAKE_CXX_COMPILER_LAUNCHER=${CCACHE} CCACHE_BASEDIR=${PROJECT_SOURCE_DIR})
-endif()
 
 whitewater_script(outside/install outside TIER ci COMMAND sh -c "rm -rf '${out}/prefix' && \
   '${CMAKE_COMMAND}' --install '${PROJECT_BINARY_DIR}' --prefix '${everything}' && \
