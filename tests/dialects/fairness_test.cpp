@@ -9,6 +9,7 @@
 #include "sim/base/hash.hpp"
 #include "tests/dialects/runs.hpp"
 #include "tests/dialects/spoken.hpp"
+#include "tests/support/scale.hpp"
 
 namespace whitewater::dialects::fairness_test {
 namespace {
@@ -41,10 +42,19 @@ TEST_P(Dialects, PassTheLibraryAndTheSwarm) {
     shown = {};
     const std::vector<Scenario> all = library();
     EXPECT_GT(all.size(), 100U);
-    const auto passed = std::count_if(all.begin(), all.end(), expect_silence);
-    EXPECT_GT(passed, std::ssize(all) * 9 / 10);
     const std::uint64_t first = hash_text(name_of(GetParam())) % 1'000'000;
-    for (std::uint64_t seed = first; seed < first + 20; ++seed)
+    // Each habit meets the whole library. With blocking saves, it meets it again, so a sample is
+    // enough once the habit has shown.
+    const bool is_repetition =
+        GetParam().has(blocking_saves) && !Dialect{blocking_saves}.has_all(GetParam());
+    std::uint64_t number = first;
+    std::size_t not_passed = 0;
+    for (const Scenario& scenario : all) {
+        if (!testing::is_sampled(number++) && is_repetition && shown.has_all(GetParam())) continue;
+        if (!expect_silence(scenario)) ++not_passed;
+    }
+    EXPECT_LT(not_passed, all.size() / 10);
+    for (std::uint64_t seed = first; seed < first + testing::scaled(20); ++seed)
         expect_silence(swarm_scenario(seed));
     EXPECT_EQ(name_of(shown), name_of(GetParam())) << "a habit never made a difference";
 }

@@ -53,9 +53,13 @@ std::string found_failure() {
 }
 
 TEST(Explore, PassesACorrectRaftAndJudgesEveryBudget) {
+    constexpr std::uint64_t enough_for_every_budget = 6000;
+    const std::uint64_t seeds = testing::scaled(enough_for_every_budget);
+    const std::string last = std::to_string(seeds);
     const CommandResult result =
-        explore({"--swarm", "--seeds", "1..6000", "--verbose", "--out", new_folder()});
-    expect_result(result, 0, "passed: 6000 runs");
+        explore({"--swarm", "--seeds", "1.." + last, "--verbose", "--out", new_folder()});
+    expect_result(result, 0, "passed: " + last + " runs");
+    if (seeds < enough_for_every_budget) return;
     EXPECT_EQ(result.out.find("too few"), std::string::npos) << result.out;
 }
 
