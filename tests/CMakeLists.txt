@@ -1,4 +1,5 @@
-# One test program per layer, then the tests that run other programs.
+# One test program per layer, then the tests that run other programs. Each test has one label, by
+# which tests/affected.txt selects it.
 find_package(GTest QUIET)
 find_package(rapidcheck QUIET)
 if(NOT (GTest_FOUND AND rapidcheck_FOUND))
@@ -18,24 +19,31 @@ set(with_jvm ${PROJECT_SOURCE_DIR}/tools/dev/with-jvm)
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(Tree.HasNoCircles source COMMAND ${tests}/source/circles)
-whitewater_script(lint source TIER ci COMMAND ${tests}/source/lint/check
+whitewater_script(lint linters TIER ci COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
-whitewater_script(lint/plain source COMMAND ${tests}/source/lint/plain)
+whitewater_script(lint/plain linters COMMAND ${tests}/source/lint/plain)
+whitewater_script(changed source TIER ci COMMAND ${tests}/source/changed ${PROJECT_BINARY_DIR})
 whitewater_script(bugs/weave bugs
   COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)
 
 # The README and the manual
-whitewater_script(manual/links manual COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
-whitewater_script(manual/tables manual COMMAND ${tests}/source/manual/tables ${whitewater})
-whitewater_script(manual/commands manual TIER ci
-  COMMAND ${with_rust} ${with_jvm} ${tests}/source/manual/commands ${whitewater})
+whitewater_script(manual/links manual/text
+  COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
+whitewater_script(manual/tables manual/text
+  COMMAND ${tests}/source/manual/tables ${whitewater})
+set(check TIER ci COMMAND ${with_rust} ${with_jvm} ${tests}/source/manual/commands ${whitewater})
+whitewater_script(manual/commands/README manual/guides/README ${check} README.md)
+foreach(guide start libraries failures properties two-versions your-raft c cpp go rust jvm python
+    storage project formats checks findings)
+  whitewater_script(manual/commands/${guide} manual/guides/${guide} ${check} tools/docs/${guide}.md)
+endforeach()
 whitewater_script(manual/clean_clone manual TIER all
   COMMAND ${with_rust} ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
-whitewater_script(manual/planted manual COMMAND ${tests}/source/manual/planted)
-whitewater_script(manual/site manual TIER ci
+whitewater_script(manual/planted manual/text COMMAND ${tests}/source/manual/planted)
+whitewater_script(manual/site manual/site TIER ci
   COMMAND sh -c "tools/docs/site/build && tests/source/manual/links build/site"
   PROPERTIES FIXTURES_SETUP site)
-whitewater_script(manual/site_browser manual TIER ci COMMAND tools/page/ui/test/run site
+whitewater_script(manual/site_browser manual/site TIER ci COMMAND tools/page/ui/test/run site
   PROPERTIES RESOURCE_LOCK browser)
 set_tests_properties(manual/site_browser PROPERTIES FIXTURES_REQUIRED "site;page_packages")
 
@@ -96,19 +104,21 @@ whitewater_script(guests/forced_cluster guests TIER ci
 whitewater_script(guests/own_state guests TIER ci
   COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd etcd_server hashicorp hashicorp_files libraft)
-  whitewater_script(libraries/${name} guests TIER ci
+  whitewater_script(libraries/${name} libraries/${name} TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
-foreach(guest etcd hashicorp python)
-  whitewater_script(guests/${guest} guests TIER ci ${run_example} ${guest} ${guests}/${guest})
+foreach(guest etcd hashicorp)
+  whitewater_script(guests/${guest} libraries/${guest} TIER ci
+    ${run_example} ${guest} ${guests}/${guest})
 endforeach()
+whitewater_script(guests/python guests TIER ci ${run_example} python ${guests}/python)
 
 whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
-whitewater_script(libraries/versions guests TIER all COMMAND ${with_rust} ${with_jvm}
+whitewater_script(libraries/versions libraries TIER all COMMAND ${with_rust} ${with_jvm}
   ${tests}/raft/guest/libraries/versions ${whitewater} ${guests}/versions)
 
 # Plain tests show some bugs of those libraries without Whitewater.
-whitewater_script(proofs guests TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
+whitewater_script(proofs libraries TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
 
 # Each kind of Raft meets each row of the table of needs.
 add_executable(print_rows kinds/print_rows.cpp)
@@ -116,13 +126,13 @@ target_link_libraries(print_rows PRIVATE whitewater::base whitewater::warnings)
 file(GLOB kinds CONFIGURE_DEPENDS ${tests}/kinds/rafts/*.toml)
 foreach(file ${kinds})
   cmake_path(GET file STEM kind)
-  whitewater_script(kinds/${kind} kinds TIER ci COMMAND ${tests}/kinds/check
+  whitewater_script(kinds/${kind} kinds/${kind} TIER ci COMMAND ${tests}/kinds/check
     ${whitewater} $<TARGET_FILE:print_rows> ${kind} ${CMAKE_CURRENT_BINARY_DIR}/kinds/${kind})
 endforeach()
 
 # The kit for C++
 foreach(part builder core example host project)
-  whitewater_script(cpp/${part} kits TIER ci
+  whitewater_script(cpp/${part} kits/cpp TIER ci
     COMMAND ${tests}/tools/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
 endforeach()
 
@@ -130,50 +140,60 @@ endforeach()
 foreach(part example build determinism explanations go_test leaks races transports units
     library coverage defaults project files sockets store store_mistakes forced machine
     server)
-  whitewater_script(go/${part} kits TIER ci COMMAND ${tests}/tools/go/check
+  whitewater_script(go/${part} kits/go TIER ci COMMAND ${tests}/tools/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
-whitewater_script(go/lab kits TIER ci
+whitewater_script(go/lab kits/go TIER ci
   COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
-whitewater_script(go/lab_project kits TIER ci
+whitewater_script(go/lab_project kits/go TIER ci
   COMMAND ${tests}/tools/go/lab/project ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
 
 # The kit for Rust
 foreach(part builder coverage cargo_test init)
-  whitewater_script(rust/${part} kits TIER ci
+  whitewater_script(rust/${part} kits/rust TIER ci
     COMMAND ${with_rust} ${tests}/tools/rust/check ${whitewater} ${part})
 endforeach()
-whitewater_script(rust/kit kits TIER ci COMMAND ${with_rust} ${tests}/tools/rust/kit ${whitewater})
+whitewater_script(rust/kit kits/rust TIER ci
+  COMMAND ${with_rust} ${tests}/tools/rust/kit ${whitewater})
 foreach(name raft_rs openraft)
-  whitewater_script(libraries/${name} guests TIER ci COMMAND ${with_rust}
+  whitewater_script(libraries/${name} libraries/${name} TIER ci COMMAND ${with_rust}
     ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
 
 # The kit for the JVM
 foreach(part builder init search)
-  whitewater_script(jvm/${part} kits TIER ci
+  whitewater_script(jvm/${part} kits/jvm TIER ci
     COMMAND ${with_jvm} ${tests}/tools/jvm/check ${whitewater} ${part})
 endforeach()
-whitewater_script(jvm/kit kits TIER ci COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
-whitewater_script(libraries/microraft guests TIER ci COMMAND ${with_jvm}
+whitewater_script(jvm/kit kits/jvm TIER ci
+  COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
+whitewater_script(libraries/microraft libraries/microraft TIER ci COMMAND ${with_jvm}
   ${tests}/raft/guest/libraries/microraft ${whitewater} ${guests}/named_microraft)
-whitewater_script(libraries/kraft guests TIER ci COMMAND ${with_jvm}
+whitewater_script(libraries/kraft libraries/kraft TIER ci COMMAND ${with_jvm}
   ${tests}/raft/guest/libraries/kraft ${whitewater} ${guests}/named_kraft)
 
 # The kit for Python
 foreach(part Examples Simulation Protocol Errors Projects)
-  whitewater_script(python/${part} kits TIER ci
+  whitewater_script(python/${part} kits/python TIER ci
     COMMAND ${tests}/tools/python/check ${whitewater} ${part})
 endforeach()
 
-whitewater_script(same_search kits TIER ci COMMAND ${with_rust} ${with_jvm}
+# These are the short runs of each kit, for a change of the core.
+if(ci IN_LIST running_tiers)
+  foreach(name cpp/host go/example rust/init jvm/search python/Examples)
+    cmake_path(GET name PARENT_PATH kit)
+    set_tests_properties(${name} PROPERTIES LABELS kits/${kit}/short)
+  endforeach()
+endif()
+
+whitewater_script(same_search kits/together TIER ci COMMAND ${with_rust} ${with_jvm}
   ${tests}/tools/same_search ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/same_search)
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
-whitewater_script(init/files tools TIER ci
+whitewater_script(init/files project TIER ci
   COMMAND ${tests}/tools/init/check ${whitewater} Files Kinds Skeletons)
-whitewater_script(init/go kits TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
-whitewater_script(github tools TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
+whitewater_script(init/go kits/go TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
+whitewater_script(github project TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools
@@ -184,7 +204,7 @@ whitewater_script(memory tools
   COMMAND ${tests}/tools/output/memory ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/memory)
 
 # A campaign survives signals, and GNU parallel can spread it.
-whitewater_script(explore tools TIER ci
+whitewater_script(explore project TIER ci
   COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
 
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
@@ -207,30 +227,30 @@ whitewater_script(terminal tools TIER ci
 
 # A project keeps its failures, and knows them by their causes.
 foreach(part File Memory Search Hiding)
-  whitewater_script(project/${part} tools TIER ci
+  whitewater_script(project/${part} project TIER ci
     COMMAND ${tests}/tools/project/check ${whitewater} ${part})
 endforeach()
 foreach(part Verdicts Differences Bases Replays)
-  whitewater_script(base/${part} tools TIER ci
+  whitewater_script(base/${part} project TIER ci
     COMMAND ${tests}/tools/project/base ${whitewater} ${part})
 endforeach()
 foreach(part Summaries Builds Stops)
-  whitewater_script(base/${part} tools TIER ci
+  whitewater_script(base/${part} project TIER ci
     COMMAND ${tests}/tools/project/history ${whitewater} ${part})
 endforeach()
-whitewater_script(project/upgrades tools TIER ci
+whitewater_script(project/upgrades project TIER ci
   COMMAND ${tests}/tools/project/upgrades ${whitewater})
-whitewater_script(project/two_bugs tools TIER ci
+whitewater_script(project/two_bugs project TIER ci
   COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
-whitewater_script(project/killed tools TIER ci
+whitewater_script(project/killed project TIER ci
   COMMAND ${tests}/tools/project/killed ${whitewater} 20)
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
 foreach(part budgets empty_files groups histories logs spaces times)
-  whitewater_script(inputs/${part} tools COMMAND ${tests}/tools/inputs/${part}.py ${properties})
+  whitewater_script(inputs/${part} inputs COMMAND ${tests}/tools/inputs/${part}.py ${properties})
 endforeach()
-whitewater_script(inputs/real_etcd tools TIER ci
+whitewater_script(inputs/real_etcd inputs TIER ci
   COMMAND ${tests}/tools/inputs/real_etcd.py ${properties} RESOURCE_LOCK ports)
 
 # All commands treat advice and known findings alike.
@@ -251,18 +271,18 @@ whitewater_script(decisions tools TIER ci
 
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Debugger Recording Sanitizers)
-  whitewater_script(failure/${part} tools TIER ci
+  whitewater_script(failure/${part} failure TIER ci
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()
-whitewater_script(failure/files tools
+whitewater_script(failure/files failure
   COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(failure/short_output tools TIER ci
+whitewater_script(failure/short_output failure TIER ci
   COMMAND ${tests}/tools/failure/short_output ${whitewater})
-whitewater_script(failure/own_state tools
+whitewater_script(failure/own_state failure
   COMMAND ${tests}/tools/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(failure/reports tools TIER ci
+whitewater_script(failure/reports failure TIER ci
   COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
-whitewater_script(failure/reports_of_libraft guests TIER ci
+whitewater_script(failure/reports_of_libraft libraries/libraft TIER ci
   COMMAND ${tests}/tools/failure/reports ${whitewater} Libraft)
 
 # tools/demo has a page to try before there is a program that could write it.
@@ -270,7 +290,7 @@ whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_pag
 whitewater_script(demo tools COMMAND ${tests}/tools/replay/check_demo ${whitewater})
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
-whitewater_script(golden library TIER ci
+whitewater_script(golden fingerprint TIER ci
   COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 
 # One test for each file of the scenario library.
