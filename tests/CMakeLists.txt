@@ -290,7 +290,7 @@ whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_pag
 whitewater_script(demo tools COMMAND ${tests}/tools/replay/check_demo ${whitewater})
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
-whitewater_script(golden fingerprint TIER ci
+whitewater_script(golden fingerprint/program TIER ci
   COMMAND ${tests}/scenarios/fingerprint/check ${whitewater})
 
 # One test for each file of the scenario library.
