@@ -81,6 +81,19 @@ TEST(Commands, SayThatOneNumberIsOneSeed) {
     EXPECT_EQ(result_of(run_command, {file, "--seeds", "7..7"}).err, "");
 }
 
+TEST(Commands, RefuseSeedsThatMakeNoSense) {
+    const std::string file = on_disk("await leader within 5s\n");
+    const std::pair<Words, const char*> mistakes[] = {
+        {{file, "--seed=1", "--seeds=2..3"}, "cannot be combined with --seeds"},
+        {{file, "--seeds=3..2"}, "is backwards; write 2..3"},
+        {{file, "--seeds=1..many"}, "is not a seed"}};
+    for (const auto& [words, message] : mistakes) {
+        const CommandResult result = result_of(run_command, words);
+        EXPECT_EQ(result.code, 2) << result.out;
+        EXPECT_NE(result.err.find(message), std::string::npos) << result.err;
+    }
+}
+
 TEST(Commands, RefuseAnEndlessScenario) {
     for (const auto command : {run_command, format_command, explore_command}) {
         const CommandResult result = result_of(command, {"/dev/zero"});
