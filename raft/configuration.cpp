@@ -16,6 +16,7 @@ bool Configuration::is_met_by(NodeSet nodes) const {
 
 Bytes Configuration::bytes() const {
     Bytes bytes;
+    bytes.reserve(3 * sizeof(std::uint64_t));
     for (const std::uint64_t set : {new_, learners_, old_}) Writer(bytes).u64(set);
     return bytes;
 }

@@ -21,11 +21,10 @@ void TracePacker::add(const Chunk& chunk) {
 
 Bytes TracePacker::file(const TraceHeader& head) const {
     const std::string header = header_json(head);
-    Bytes bytes;
+    Bytes bytes(trace_magic.begin(), trace_magic.end());
     bytes.reserve(trace_header_start + header.size() + chunks_.size() +
                   directory_.size() * directory_entry_size + trace_tail_size);
     Writer writer(bytes);
-    writer.raw(as_bytes(trace_magic));
     writer.u32(static_cast<std::uint32_t>(header.size()));
     writer.u32(crc32_of(as_bytes(header)));
     writer.raw(as_bytes(header));
