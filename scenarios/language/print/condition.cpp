@@ -88,14 +88,15 @@ std::string print_outcome(const Outcome& outcome) {
 std::string quoted(std::string_view text) {
     std::string result = "\"";
     while (!text.empty()) {
-        const std::string_view character = text.substr(0, character_size(text));
+        const bool is_malformed = character_size(text) == 0;
+        const std::string_view character = text.substr(0, is_malformed ? 1 : character_size(text));
         text.remove_prefix(character.size());
         // Each character of `escaped` is written as a backslash and the letter at the same index.
         constexpr std::string_view escaped = "\"\\\n\t\r";
         constexpr std::string_view letters = "\"\\ntr";
         if (const auto index = escaped.find(character); index != std::string_view::npos) {
             result += {'\\', letters[index]};
-        } else if (controls_terminal(character)) {
+        } else if (is_malformed || controls_terminal(character)) {
             for (const char c : character)
                 result += fmt::format("\\x{:02X}", static_cast<unsigned char>(c));
         } else {
