@@ -111,7 +111,8 @@ VOCABULARY(OperationKind, "an operation",  //
 // Outcome::Kind::value has no word. A scenario writes the value itself.
 VOCABULARY(Outcome::Kind, "an outcome",                     //
            {"ok", ok}, {"none", none}, {"failed", failed},  //
-           {"refused", refused}, {"timeout", timeout})
+           {"refused", refused}, {"timeout", timeout},      //
+           {"any answer", any_answer}, {"any outcome", any_outcome})
 
 #undef VOCABULARY
 
@@ -123,12 +124,13 @@ constexpr auto reserved_setup_words = std::to_array<std::string_view>(
      "clock", "closing", "mutation", "must", "log"});
 
 constexpr auto step_statements = std::to_array<std::string_view>(
-    {"wait",    "at",      "await",    "let",       "expect",  "always", "never",   "partition",
-     "isolate", "bridge",  "cut",      "slow",      "heal",    "drop",   "delay",   "duplicate",
-     "hold",    "release", "crash",    "restart",   "pause",   "resume", "wipe",    "disk",
-     "clock",   "chaos",   "transfer", "add",       "promote", "remove", "members", "snapshot",
-     "load",    "stop",    "elect",    "repeat",    "damage",  "backup", "restore", "apply",
-     "kill",    "do",      "upgrade",  "downgrade", "force"});
+    {"wait",      "at",        "await",   "let",        "expect",     "always",   "never",
+     "partition", "isolate",   "bridge",  "cut",        "slow",       "heal",     "drop",
+     "delay",     "duplicate", "hold",    "release",    "crash",      "restart",  "pause",
+     "resume",    "wipe",      "disk",    "clock",      "chaos",      "transfer", "add",
+     "promote",   "remove",    "members", "snapshot",   "load",       "stop",     "elect",
+     "repeat",    "damage",    "backup",  "restore",    "apply",      "kill",     "do",
+     "upgrade",   "downgrade", "force",   "any answer", "any outcome"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -161,10 +163,10 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // Names may be equal to these words, because their place tells them apart. Never reserve a new
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words = std::to_array<std::string_view>(
-    {"elect",      "repeat",           "damage",    "backup",         "restore", "garbling",
-     "read_index", "read_index_reply", "apply",     "kill",           "rename",  "read",
-     "do",         "answer",           "pre_vote",  "pre_vote_reply", "other",   "voter",
-     "loses",      "upgrade",          "downgrade", "force"});
+    {"elect",      "repeat",           "damage",    "backup",         "restore",    "garbling",
+     "read_index", "read_index_reply", "apply",     "kill",           "rename",     "read",
+     "do",         "answer",           "pre_vote",  "pre_vote_reply", "other",      "voter",
+     "loses",      "upgrade",          "downgrade", "force",          "any answer", "any outcome"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -39,6 +39,11 @@ Outcome parse_outcome(Cursor& line, std::optional<OperationKind> known) {
         return {};
     }
     line.take();
+    // These take two words, because `-> any` expects the value "any".
+    if (token.kind == Token::Kind::word && token.text == "any") {
+        if (line.accept("answer")) return {Outcome::Kind::any_answer, ""};
+        if (line.accept("outcome")) return {Outcome::Kind::any_outcome, ""};
+    }
     const auto kind = value_for<Outcome::Kind>(token.text);
     if (!known) return {kind.value_or(Outcome::Kind::value), ""};
     if (token.kind == Token::Kind::word && kind) {

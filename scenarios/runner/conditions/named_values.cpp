@@ -10,6 +10,8 @@ namespace {
 // Returns true if `result` is this outcome.
 bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationResult& result) {
     using Ending = kv::OperationResult::Ending;
+    if (outcome.kind == Outcome::Kind::any_outcome) return true;
+    if (outcome.kind == Outcome::Kind::any_answer) return result.ending == Ending::answered;
     if (outcome.kind == Outcome::Kind::refused) return result.ending == Ending::refused;
     if (outcome.kind == Outcome::Kind::timeout) return result.ending == Ending::timed_out;
     if (result.ending != Ending::answered) return false;
