@@ -171,6 +171,7 @@ void Cluster::on_observation(const raft::Observation& said) {
         unsettled_at_ = world_.now();
         members_changed();
     }
+    if (settings_.observer != nullptr) settings_.observer->on_observation(said);
     safety_.observe(said, world_.now(), event);
     if (safety_.findings().all().size() != violations_reported_) report_new_violations();
 }
@@ -306,6 +307,7 @@ void Cluster::on_result(NodeId client, const Task& task, const OperationResult& 
     ++changes_;
     const sim::Seq event = emitter_.emit_result(client, task, result);
     operations_.resulted(task, result, world_.now(), event);
+    if (settings_.observer != nullptr) settings_.observer->on_result(task.op, result, world_.now());
     const bool was_written = result.ending == OperationResult::Ending::answered &&
                              result.term != 0 && result.response.outcome == Outcome::ok;
     if (!was_written) return;

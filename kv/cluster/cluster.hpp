@@ -29,6 +29,14 @@ using ConsensusFactory =
     std::function<std::unique_ptr<raft::Consensus>(const raft::Settings& settings)>;
 std::unique_ptr<raft::Consensus> our_raft(const raft::Settings& settings);
 
+// Hears what servers and clients report, without the cost of a trace.
+class ClusterObserver {
+  public:
+    virtual ~ClusterObserver() = default;
+    virtual void on_observation(const raft::Observation& said) = 0;
+    virtual void on_result(OperationId op, const OperationResult& result, Time now) = 0;
+};
+
 struct ClusterSettings {
     std::uint32_t nodes = 5;     // voters n1.., 1..63
     std::uint32_t learners = 0;  // numbered after the voters
@@ -48,6 +56,7 @@ struct ClusterSettings {
     raft::Gravity fail_on = raft::Gravity::advice;  // lighter violations are only advice
     raft::QuorumSizes quorums{};
     raft::Traits traits{};
+    ClusterObserver* observer = nullptr;  // may be null; must outlive the cluster
 };
 
 class ForcedCluster;

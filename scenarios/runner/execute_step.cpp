@@ -198,6 +198,7 @@ void StepRunner::execute(const ClientOperation& operation, const Step& step) {
     if (!via.has_value()) return;
     kv::Task task;
     task.op = OperationId{key_of(step).with("operation").bits() | 1};
+    last_operation_ = task.op;
     task.request = request_of(operation);
     task.via = *via;
     const std::uint32_t ordinal = operation.client.value - client(0).value;

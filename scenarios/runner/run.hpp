@@ -59,6 +59,7 @@ struct RunOptions {
     const GuestRaft* guest = nullptr;
     std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
     bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
+    kv::ClusterObserver* observer = nullptr;
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

@@ -85,13 +85,11 @@ void StepRunner::run_due_steps() {
         const bool waited_for_event = std::holds_alternative<Awaiting>(cursor_) ||
                                       std::holds_alternative<Answer>(cursor_) ||
                                       std::holds_alternative<Electing>(cursor_);
-        // The cause of a step is the event that it waited for, or else the previous step.
-        sim::Seq cause = waited_for_event ? cluster_.world().recorder().last() : last_step_event_;
+        if (waited_for_event) next_cause_ = cluster_.world().recorder().last();
         cursor_ = Nothing{};
         while (const auto round = sequence_.start_round()) {
-            announce(round->text, round->line, nullptr, cause);
+            announce(round->text, round->line, nullptr);
             cluster_.world().set_cause(0);
-            cause = last_step_event_;
         }
         if (sequence_.is_over()) break;
         const Step& step = *sequence_.next();
@@ -100,10 +98,11 @@ void StepRunner::run_due_steps() {
         const auto* at = std::get_if<At>(&step.action);
         if (at != nullptr && time_of(*at) > cluster_.world().now()) {
             cursor_ = Until{time_of(*at)};
+            next_cause_ = last_step_event_;
             break;
         }
         sequence_.take();
-        announce(step.text, step.at.line, &step.action, cause);
+        announce(step.text, step.at.line, &step.action);
         execute(step);
         cluster_.world().set_cause(0);
         check_watches();
@@ -126,12 +125,13 @@ void StepRunner::fall_asleep() {
     if (awaited_load_ != nullptr) asleep_until_ = awaiting->deadline;
 }
 
-void StepRunner::announce(const std::string& text, int line, const Action* action, sim::Seq cause) {
-    cluster_.world().set_cause(cause);
+void StepRunner::announce(const std::string& text, int line, const Action* action) {
+    cluster_.world().set_cause(next_cause_);
     last_step_event_ = action == nullptr
                            ? cluster_.emitter().emit_step(text, line, kv::StepKind::round)
                            : cluster_.emitter().emit_step(text, line, kind_of(*action),
                                                           details_of(*action).view());
+    next_cause_ = last_step_event_;
     cluster_.world().set_cause(last_step_event_);
 }
 
@@ -255,8 +255,7 @@ Time StepRunner::wakes_at() const {
 }
 
 bool StepRunner::is_over() const {
-    if (!sequence_.is_over()) return false;
-    if (!std::holds_alternative<Nothing>(cursor_)) return false;
+    if (!is_idle()) return false;
     if (scenario_.setup.liveness == LivenessScope::off) return true;
     if (open_operations_ > 0 || administrator_.has_timed_requests()) return false;
     for (std::size_t i = 0; i < loads_.size(); ++i)

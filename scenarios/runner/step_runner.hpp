@@ -53,6 +53,8 @@ class StepRunner {
     // Returns the time at which advance() must be called even if no event happens before.
     Time wakes_at() const;
 
+    // Returns true if a further step could begin now.
+    bool is_idle() const { return sequence_.is_over() && std::holds_alternative<Nothing>(cursor_); }
     // Returns true once all steps are done and no timed load, chaos, or operation is still running.
     bool is_over() const;
 
@@ -84,6 +86,7 @@ class StepRunner {
     std::vector<EmptyStep> empty_steps() const;
     Administrator& administrator() { return administrator_; }
     Selection& selection() { return selection_; }
+    OperationId last_operation() const { return last_operation_; }
 
   private:
     // The cursor waits for one of these.
@@ -139,7 +142,7 @@ class StepRunner {
     Key key_of(const Step& step) const;
     Time time_of(const At& at) const;
     // Adds a step to the trace, or a round if `action` is null. It causes the next events.
-    void announce(const std::string& text, int line, const Action* action, sim::Seq cause);
+    void announce(const std::string& text, int line, const Action* action);
     void wake_up();
     void run_due_steps();
     void fall_asleep();
@@ -212,6 +215,9 @@ class StepRunner {
     const kv::Workload* awaited_load_ = nullptr;  // whose end also wakes the steps
     const Step* last_step_ = nullptr;             // the latest one that has started
     sim::Seq last_step_event_ = 0;                // the trace event of the previous step
+    // The cause of the next step: the event that the previous one waited for, or else that step.
+    sim::Seq next_cause_ = 0;
+    OperationId last_operation_;  // of the latest step of a client
     // The value of cluster.changes() when the watches were last checked.
     std::uint64_t checked_changes_ = ~std::uint64_t{0};
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet

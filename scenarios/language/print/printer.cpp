@@ -1,7 +1,6 @@
 // Prints a whole scenario in canonical form, with aligned columns and all comments.
 
 #include <algorithm>
-#include <map>
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -161,47 +160,6 @@ class Printer {
 
 std::string print(const Scenario& scenario) {
     return Printer(scenario).print();
-}
-
-namespace {
-
-// Returns the step's text without the parts that don't change what happens.
-std::string cause_of(const Step& step) {
-    Action alone = step.action;
-    std::visit(
-        [](auto& one) {
-            if constexpr (requires { one.is_precaution; }) one.is_precaution = false;
-            if constexpr (requires { one.just_with; }) one.just_with.reset();
-            if constexpr (requires { one.condition; }) one.condition.just_with.reset();
-        },
-        alone);
-    if (auto* operation = std::get_if<ClientOperation>(&alone)) {
-        operation->outcomes.clear();
-        operation->name.clear();
-    }
-    return alone == step.action ? step.text : print(alone);
-}
-
-}  // namespace
-
-void label(Scenario& scenario) {
-    std::map<std::string, std::uint32_t> steps_with;
-    std::map<std::string, std::uint32_t> clauses_with;
-    for (Step& step : scenario.steps) {
-        // A check with `just with` becomes a `wait` for some Rafts, and `ideally wait` is no step.
-        step.is_quality = step.is_quality && can_be_quality(step.action);
-        step.text = print(step.action);
-        step.cause = cause_of(step);
-        step.ordinal = steps_with[step.cause]++;
-        auto* chaos = std::get_if<Chaos>(&step.action);
-        if (chaos == nullptr) continue;
-        for (ChaosClause& clause : chaos->clauses) {
-            ChaosClause alone = clause;
-            alone.is_precaution = false;
-            clause.text = print(alone);
-            clause.ordinal = clauses_with[clause.text]++;
-        }
-    }
 }
 
 }  // namespace whitewater::scenarios

@@ -72,7 +72,8 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         if (written.setup.raft.yields != Ratio{} || written.setup.raft.stalls != Ratio{})
             exemptions_.push_back(
                 for_lack_of(Feature::threads, "setting.stalls", "'raft yields' and 'raft stalls'"));
-        // The scenario is copied into `fitted_` only if something has to change.
+        // The scenario is copied into `fitted_` only if something has to change, or will be added.
+        if (written.steps.empty()) fitted_ = written;
         if (note_steps(lacking)) leave_out_steps(fitted_.emplace(written), lacking);
         leave_out_clauses(lacking);
         cover_own_election();
@@ -95,6 +96,17 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
         exemptions_.push_back(for_need(Feature::two_voters, "clusters with two voters"));
     if (written.source.is_random && !guest->has(Feature::frozen_clocks))
         exemptions_.push_back(for_need(Feature::frozen_clocks, "frozen clocks"));
+}
+
+void FittedScenario::append(const Step& written) {
+    const Scenario alone{written_.setup, {written}, {}};
+    const FittedScenario fitted(alone, guest_);
+    for (const Exemption& exemption : fitted.exemptions_)
+        if (std::count(exemptions_.begin(), exemptions_.end(), exemption) == 0)
+            exemptions_.push_back(exemption);
+    warnings_.insert(warnings_.end(), fitted.warnings_.begin(), fitted.warnings_.end());
+    fitted_->steps.reserve(max_live_steps);
+    labeler_.label(fitted_->steps.emplace_back(fitted.scenario().steps.front()));
 }
 
 std::set<Feature> FittedScenario::lacking() const {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
+#include "scenarios/language/print/labeler.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/verdict.hpp"
@@ -17,10 +18,18 @@ namespace whitewater::scenarios {
 class Administrator;
 class GuestRaft;
 
+// The runner keeps pointers to its steps, so a live run reserves their memory at once.
+inline constexpr std::size_t max_live_steps = 20'000;
+
 class FittedScenario {
   public:
     // `guest` is null for our own Raft. Both arguments must outlive this object.
     FittedScenario(const Scenario& written, const GuestRaft* guest);
+
+    // Fits one more step of a live run, and appends it to scenario().
+    // REQUIRES: the written scenario has no steps, and this is called at most `max_live_steps`
+    // times.
+    void append(const Step& written);
 
     const Scenario& scenario() const { return fitted_ ? *fitted_ : written_; }
     // Returns the setup with which the servers begin. If steps change the settings of some, that of
@@ -57,6 +66,7 @@ class FittedScenario {
     std::optional<Range<Duration>> usual_election_;  // the others' timeout, if one has its own
     std::vector<Exemption> exemptions_;
     std::vector<std::string> warnings_;
+    Labeler labeler_;  // of the appended steps
     // The Raft ignores a setting on which steps may rely, such as `raft pre-vote`.
     bool has_missed_setting_ = false;
 };

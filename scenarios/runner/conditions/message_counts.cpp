@@ -20,6 +20,12 @@ std::size_t MessageCounts::Counts::slot(std::uint8_t kind, NodeId from, NodeId t
 MessageCounts::MessageCounts(const Scenario& scenario, kv::Cluster& cluster) : cluster_(cluster) {
     for (const Step& step : scenario.steps)
         if (const Condition* condition = condition_of(step)) watch(*condition);
+    // A live run doesn't know its conditions yet, so it saves the counts that any could need.
+    is_live_ = scenario.steps.empty();
+    if (!is_live_) return;
+    last_answer_ = ReplyAnswer::rejected;
+    cluster_.world().call_at(Time{}, *this, 0);
+    at_.try_emplace(0);
 }
 
 MessageCounts::~MessageCounts() {
@@ -41,8 +47,7 @@ void MessageCounts::act(std::uint64_t microseconds) {
 }
 
 void MessageCounts::remember(const std::string& name) {
-    const auto named = at_named_.find(name);
-    if (named != at_named_.end()) named->second = counts();
+    if (is_live_ || at_named_.contains(name)) at_named_[name] = counts();
 }
 
 // Returns a copy of the world's message counters, by kind, sender, receiver, and answer. A

@@ -43,6 +43,7 @@ class MessageCounts : public sim::Actor {
     Counts counts() const;
 
     kv::Cluster& cluster_;
+    bool is_live_ = false;
     ReplyAnswer last_answer_ = ReplyAnswer::any;  // the highest that a condition selects
     std::map<std::int64_t, Counts> at_;           // by time in microseconds; empty until then
     std::map<std::string, Counts> at_named_;      // by the name of the time

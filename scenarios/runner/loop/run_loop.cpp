@@ -1,0 +1,222 @@
+// Advances the world and the steps, and decides when a run is over.
+#include "scenarios/runner/loop/run_loop.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/runner/guest_raft.hpp"
+#include "sim/base/activity.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// After the first violation of a property, the run continues this long to show the consequences.
+constexpr Duration aftermath = seconds(10);
+// Servers whose logs have diverged may reject each other's messages at full speed, and a network
+// that duplicates them lets that grow without bound.
+constexpr std::uint64_t events_of_aftermath = 500'000;
+
+}  // namespace
+
+RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
+    : fitted_(scenario, options.guest),
+      scenario_(fitted_.scenario()),
+      options_(options),
+      judge_(judge_for(options)),
+      planted_(scenario.setup.mutation.value_or("")),
+      collector_(options.trace == nullptr ? discarded_ : *options.trace),
+      cluster_(settings()),
+      steps_(scenario_, cluster_, options.seed) {
+    steps_.administrator().avoid(fitted_.lacking());
+    for (const FaultKind kind : options.inert) steps_.make_inert(kind);
+}
+
+kv::ClusterSettings RunLoop::settings() {
+    kv::ClusterSettings settings = cluster_settings(fitted_.first_setup(), options_.seed);
+    settings.consensus = fitted_.with_timeouts(is_ours() ? options_.consensus
+                                                         : features_.watching(options_.consensus));
+    settings.can_replace = is_ours();
+    if (options_.guest != nullptr) {
+        settings.quorums = options_.guest->quorums();
+        settings.world.checked_files = options_.guest->rotting_files(scenario_.setup);
+        settings.raft.mixes_versions = options_.guest->is_mixed();
+        settings.raft.runs_old_version = settings.raft.mixes_versions;
+    }
+    judge_.configure_checkers(settings);
+    settings.raft.is_recorded = options_.trace != nullptr;
+    settings.observer = options_.observer;
+    settings.trace = options_.recording;
+    if (settings.trace == nullptr && options_.trace != nullptr) settings.trace = &collector_;
+    return settings;
+}
+
+bool RunLoop::begin() {
+    has_begun_ = await_formation();
+    limit_of_steps_ = cluster_.world().now() + scenario_.setup.limit;
+    return has_begun_;
+}
+
+// Runs the steps until `is_enough` returns true, which it is also asked at the time `wake`. Returns
+// false if the steps have ended before that, by a failure or a limit.
+template <class Predicate>
+bool RunLoop::run_steps(const Predicate& is_enough, Time wake) {
+    while (!have_steps_ended_) {
+        advance_steps();
+        if (has_failed()) break;
+        if (steps_.failure().has_value()) {
+            add_failed_step(*steps_.failure());
+            break;
+        }
+        if (is_enough()) return true;
+        if (is_finished()) break;
+        if (cluster_.world().now() >= limit_of_steps_) {
+            add_limit_exceeded(limit_of_steps_);
+            break;
+        }
+        advance(std::min(steps_.wakes_at(), std::min(wake, limit_of_steps_)));
+    }
+    have_steps_ended_ = true;
+    return false;
+}
+
+bool RunLoop::perform(const Step& step) {
+    fitted_.append(step);
+    return run_steps([this] { return steps_.is_idle(); });
+}
+
+bool RunLoop::wait_until(const std::function<bool()>& is_met, Time end) {
+    return run_steps([&] { return is_met() || cluster_.world().now() >= end; }, end);
+}
+
+RunResult RunLoop::finish() {
+    if (has_begun_ && options_.until)
+        run_until(*options_.until);
+    else if (has_begun_)
+        run_to_the_end();
+    activity_.is_simulating = false;
+    conclude();
+    if (options_.trace != nullptr)
+        cluster_.world().recorder().trim(options_.trace->schema, {"fault", "request", "check"});
+    activity_.is_simulating = true;  // the servers still have to be destroyed
+    return std::move(result_);
+}
+
+// Waits until the servers have joined each other, if the adapter asks for that. No fault has
+// happened yet, so they get as long as for a recovery. Returns false if the run has ended.
+bool RunLoop::await_formation() {
+    if (options_.guest == nullptr || !options_.guest->adapter().supports(WW_FORMS_CLUSTER))
+        return true;
+    const Time limit = RecoveryLimit(scenario_.setup, cluster_, Patience::generous).deadline();
+    const Time end = std::min(limit, options_.until.value_or(limit));
+    const NodeSet members = cluster_.configuration().members();
+    while (!is_finished()) {
+        const NodeSet missing = members - cluster_.formed();
+        if (missing.is_empty()) {
+            steps_.count_time_from_now();
+            formed_at_ = cluster_.world().now();
+            return true;
+        }
+        if (cluster_.world().now() >= limit)
+            add(Verdict::liveness, "limit.not_formed",
+                fmt::format("the cluster hadn't formed after {}, so no step began. The adapter "
+                            "didn't call formed() on {}: {}",
+                            to_text(limit), list_of(missing), describe(cluster_)));
+        if (cluster_.world().now() >= end) break;
+        advance(end);
+    }
+    return false;
+}
+
+void RunLoop::run_to_the_end() {
+    run_steps([this] { return steps_.is_over(); });
+    const bool is_intact =
+        !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
+    if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
+    if (result_.findings.empty() || is_inconclusive(result_)) return check_liveness();
+    const Finding& failure = result_.findings.front();
+    const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
+    if (is_timeout && judge_.suspects_known_stall(failure, cluster_.safety()))
+        look_for_known_stall();
+}
+
+// The cluster goes on after a failed step or a violated property.
+void RunLoop::run_until(Time end) {
+    while (!has_failed() && !has_reached_limit() && !is_interrupted()) {
+        advance_steps();
+        if (has_failed()) return;
+        const Time wake = steps_.failure() ? Time::never() : steps_.wakes_at();
+        if (std::min(wake, cluster_.world().next_event()) > end) {
+            cluster_.world().advance_to(end);
+            break;
+        }
+        advance(wake);
+    }
+    if (steps_.failure()) add_of_step(*steps_.failure());
+}
+
+// A step can start a server, which can fail at once.
+void RunLoop::advance_steps() {
+    if (is_aborted()) return;
+    cluster_.note_failures([this] { steps_.advance(); });
+    differences_.note(cluster_);
+}
+
+// Executes the next event, or advances the time to `wake` if that comes first.
+void RunLoop::advance(Time wake) {
+    sim::World& world = cluster_.world();
+    limits_.note_time(world);
+    const Time next = world.next_event();
+    activity_.now = std::min(next, wake);
+    if (next <= wake)
+        cluster_.step();
+    else
+        world.advance_to(wake);
+    differences_.note(cluster_);
+    if (!cluster_.departed().is_empty()) steps_.administrator().restart_members();
+    activity_.steps = world.steps();
+    activity_.event = world.recorder().last();
+    if (options_.watch) options_.watch(cluster_);
+    if (options_.report && world.steps() % 65'536 == 0) options_.report(world.now(), world.steps());
+}
+
+bool RunLoop::is_aborted() const {
+    return options_.abort && cluster_.world().steps() >= options_.abort->steps;
+}
+
+// Returns true if a CHECK or the consensus of a server failed, so that the run can't go on.
+bool RunLoop::has_failed() const {
+    return cluster_.failed_check() || cluster_.failed_consensus() || is_aborted();
+}
+
+bool RunLoop::has_reached_limit() {
+    if (!limits_.is_exceeded(cluster_.world())) [[likely]]
+        return false;
+    const RunLimits::Exceeded limit = limits_.exceeded(cluster_.world());
+    add(Verdict::undecided, limit.id, limit.sentence);
+    return true;
+}
+
+// Returns true if the run should stop early: a CHECK failed, the run reached a limit, a
+// property was violated some time ago, or somebody pressed Ctrl-C.
+bool RunLoop::is_finished() {
+    if (has_failed() || has_reached_limit()) return true;
+    if (const raft::Violation* broken = cluster_.first_property()) {
+        if (cluster_.world().now() >= broken->at + aftermath) return true;
+        if (cluster_.world().recorder().last() >= broken->event + events_of_aftermath) return true;
+    }
+    return is_interrupted();
+}
+
+bool RunLoop::is_interrupted() {
+    const bool is_due = cluster_.world().steps() % 1'024 == 0;
+    if (!is_due || !options_.is_interrupted || !options_.is_interrupted()) return false;
+    add(Verdict::interrupted, "interrupted.by_user",
+        fmt::format("interrupted at {}", to_text(cluster_.world().now())));
+    return true;
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,116 @@
+// The main loop of a run, which hands all that its observers find to the judge.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/bugs/planted.hpp"
+#include "scenarios/runner/adapters/fitted_scenario.hpp"
+#include "scenarios/runner/checks/liveness_phase.hpp"
+#include "scenarios/runner/checks/run_limits.hpp"
+#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/runner/observers/state_differences.hpp"
+#include "scenarios/runner/run.hpp"
+#include "scenarios/runner/step_runner.hpp"
+#include "sim/base/activity.hpp"
+
+namespace whitewater::scenarios {
+
+// A written scenario needs only begin() and finish(). A live run starts with a scenario that has no
+// steps, and gets them one at a time in between. It has the same events as the scenario with all
+// those steps.
+class RunLoop {
+  public:
+    // Boots the servers. Both arguments must outlive this object.
+    RunLoop(const Scenario& scenario, const RunOptions& options);
+
+    // Waits until the first step may begin. This and the next two return false if the run has
+    // ended. Only finish() may follow then.
+    bool begin();
+    // Appends a step, and advances the time until a further one could begin.
+    // REQUIRES: the run is live, has fewer than `max_live_steps`, and the step needs no look-ahead.
+    bool perform(const Step& step);
+    // Advances the time until `is_met` returns true after an event, or until `end`. That is no
+    // step, so an `at` step must follow, which stands for this wait.
+    bool wait_until(const std::function<bool()>& is_met, Time end);
+    // Runs the remaining steps and the liveness phase, and judges the run. Call it only once.
+    RunResult finish();
+
+    const kv::Cluster& cluster() const { return cluster_; }
+    // Returns the finding with the present time and the latest event.
+    Finding found_now(Finding finding);
+    // Returns the time from which `at` counts.
+    Time origin() const { return formed_at_.value_or(Time{}); }
+    // Returns the operation of the latest step of a client.
+    OperationId last_operation() const { return steps_.last_operation(); }
+    // Returns true if the liveness phase has started the operation with this index in the history.
+    bool is_of_liveness_phase(std::size_t operation) const {
+        return phase_ && operation >= operations_of_steps_;
+    }
+
+  private:
+    kv::ClusterSettings settings();
+    bool is_ours() const { return options_.raft.empty(); }
+    bool await_formation();
+    template <class Predicate>
+    bool run_steps(const Predicate& is_enough, Time wake = Time::never());
+    void run_to_the_end();
+    void run_until(Time end);
+    void advance_steps();
+    void advance(Time wake);
+    bool is_aborted() const;
+    bool has_failed() const;
+    bool has_reached_limit();
+    bool is_finished();
+    bool is_interrupted();
+
+    // These are in recovery.cpp.
+    bool begin_liveness_phase(const Setup& setup);
+    void check_liveness();
+    void look_for_known_stall();
+    std::optional<Finding> await_recovery(const std::function<bool()>& is_needless);
+    bool await(ServiceCheck& check);
+    bool passes(ServiceCheck& check);
+
+    // These are in conclusion.cpp.
+    void add(Verdict verdict, std::string id, std::string sentence);
+    void add(Finding finding);
+    void add_limit_exceeded(Time limit);
+    void add_failed_step(const Finding& finding);
+    void add_of_step(Finding finding, raft::Facts facts = {});
+    bool has_waited_in_vain() const;
+    void conclude();
+    void check_vacuity();
+    void add_warnings(const std::vector<std::string>& warnings);
+    void add_history();
+    void collect_exemptions();
+
+    FittedScenario fitted_;
+    const Scenario& scenario_;
+    const RunOptions& options_;
+    Judge judge_;
+    Activity& activity_ = activity();
+    bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
+    sim::Trace discarded_;
+    sim::Collector collector_;
+    FeatureWatch features_{options_.guest};
+    kv::Cluster cluster_;
+    StepRunner steps_;
+    std::optional<LivenessPhase> phase_;
+    sim::Seq recovered_ = 0;         // the last event of the recovery; 0: there was none
+    std::optional<Time> formed_at_;  // when the steps began, if the cluster had to form first
+    StateDifferences differences_;
+    RunResult result_;
+    RunLimits limits_{options_.max_events};
+    bool has_begun_ = false;
+    bool have_steps_ended_ = false;
+    Time limit_of_steps_;
+    std::size_t operations_of_steps_ = 0;  // in the history, when the liveness phase began
+};
+
+}  // namespace whitewater::scenarios
