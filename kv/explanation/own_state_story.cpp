@@ -263,9 +263,8 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
         failures.push_back(failure_sentence(trace, *violation));
     if (detected.contradiction() != nullptr)
         failures.push_back(failure_sentence(trace, *detected.contradiction()));
-    if (failures.empty() && trace.finding() != nullptr && trace.last() != 0)
-        failures.push_back(
-            {words_of(Claim{VerdictClaim{trace.last(), trace.verdict()}}), {trace.last()}});
+    if (const Seq end = trace.event_of_verdict(); failures.empty() && trace.finding() && end != 0)
+        failures.push_back({words_of(Claim{VerdictClaim{end, trace.verdict()}}), {end}});
     if (failures.empty()) return {};
     // A report states the failure above its story, so the abridged story doesn't repeat it.
     for (Sentence& failure : failures) failure.abridged = "";

@@ -35,7 +35,7 @@ std::vector<Claim> circumstances_of_stop(TraceIndex& trace, const sim::TraceFind
 void ExplanationBuilder::add_scenario_failure() {
     const sim::TraceFinding* finding = trace_.finding();
     if (finding == nullptr || trace_.last() == 0) return;
-    std::vector<Claim> claims{VerdictClaim{trace_.last(), trace_.verdict()}};
+    std::vector<Claim> claims{VerdictClaim{trace_.event_of_verdict(), trace_.verdict()}};
     if (const std::optional<UnfinishedLoadClaim> load = unfinished_load()) {
         claims.emplace_back(*load);
         constexpr Duration recently = seconds(1);

@@ -39,6 +39,12 @@ class TraceIndex {
 
     // Returns the verdict of the run in words, as the trace's header states it.
     const std::string& verdict() const { return trace_.verdict; }
+    // Returns the last event, except that a run goes on after a test's assertion has failed.
+    sim::Seq event_of_verdict() const {
+        const sim::TraceFinding* first = finding();
+        const bool is_assertion = first != nullptr && first->name == "property";
+        return is_assertion && first->event != 0 ? std::min(first->event, last()) : last();
+    }
     // Returns the finding that set the verdict; null if there is none.
     const sim::TraceFinding* finding() const {
         return trace_.findings.empty() ? nullptr : &trace_.findings.front();

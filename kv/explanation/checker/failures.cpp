@@ -11,7 +11,10 @@ using sim::Record;
 using sim::Seq;
 
 bool ClaimChecker::holds(const VerdictClaim& claim) const {
-    return claim.seq == trace_.records.size() && !claim.verdict.empty() &&
+    const bool is_at_assertion = !trace_.findings.empty() &&
+                                 trace_.findings.front().name == "property" &&
+                                 trace_.findings.front().event == claim.seq;
+    return (claim.seq == trace_.records.size() || is_at_assertion) && !claim.verdict.empty() &&
            claim.verdict == trace_.verdict;
 }
 

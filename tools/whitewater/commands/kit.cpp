@@ -7,7 +7,9 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/project.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -19,10 +21,12 @@ namespace {
 constexpr const char* usage_of_kit =
     R"(usage: whitewater kit search [--from=DIR] --out=DIR [OPTION]... [-- FILE...]
        whitewater kit field NAME
+       whitewater kit adapter PROJECT_FILE
 
 The kits call these. 'search' is 'test' in a project, and otherwise 'explore', and then prints the
 report of each failure. With --from, it looks for the project from that folder, and runs in it.
 'field' prints a text of ./library.json, or each text of a list on a line.
+'adapter' builds the Raft of a whitewater.toml, and prints its "file" or its "command" as JSON.
 )";
 
 // Prints the report of each cause that the search has found, without its Mermaid diagram.
@@ -77,11 +81,34 @@ int search_for_kit(std::vector<std::string> words) {
     return code;
 }
 
+// Builds the project's adapter for a test in C++, and says how to open it from any directory.
+int print_adapter(const std::filesystem::path& file) {
+    if (const auto project = scenarios::read_project(file); !project)
+        return report_errors(project.errors());
+    const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
+    current_path(folder);
+    SimulationOptions options;
+    const auto errors = open_raft_of(scenarios::read_project(file.filename()).value(), {}, options);
+    if (!errors.empty()) return report_errors(errors);
+    if (options.guest == nullptr) return report_errors({about(file, "it names no Raft")});
+    const Guest& guest = *options.guest;
+    Json adapter;
+    if (!guest.is_program())
+        adapter["file"] = guest.built() ? guest.built()->file : folder / guest.source().file;
+    else if (guest.built())
+        adapter["command"] = shell_word(guest.built()->file);
+    else
+        adapter["command"] = fmt::format("cd {} && {}", shell_word(folder), guest.source().command);
+    print_lines(json_line(adapter));
+    return 0;
+}
+
 }  // namespace
 
 int kit_command(const std::vector<std::string>& words) {
     if (!words.empty() && words[0] == "search")
         return search_for_kit({words.begin() + 1, words.end()});
+    if (words.size() == 2 && words[0] == "adapter") return print_adapter(words[1]);
     if (words.size() == 2 && words[0] == "field") {
         const Result<std::vector<std::string>> texts = field_of_manifest(words[1]);
         if (!texts) return report_errors(texts.errors());

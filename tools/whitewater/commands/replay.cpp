@@ -105,6 +105,9 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     if (!shrunk) return report_errors(shrunk.errors());
     if (has_base && found.value().folder.empty())
         return report_errors({about("--base", "needs the folder of a failure")});
+    if (const auto error = error_for_property(found.value().saved, found.value().folder);
+        error && has_base)
+        return report_errors({*error});
     // A debugger gets only the shrunk run. replay() expects the run as it was found first, and the
     // shrunk one last. A trace or a seed has no folder, and so no other scenarios.
     options.scenarios = {(debugs ? shrunk : found).value().scenario};

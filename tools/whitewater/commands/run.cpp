@@ -58,6 +58,8 @@ std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& op
     const Result<FailureFile> found = read_failure(parsed.files.front(), {}, std::nullopt);
     const Result<FailureFile> shrunk = found ? shrunk_form(found.value(), {}) : found;
     if (!shrunk) return shrunk.errors();
+    if (const auto error = error_for_property(found.value().saved, found.value().folder))
+        return {*error};
     if (const auto error = adopt_options(parsed, shrunk.value(), options)) return {*error};
     const scenarios::Scenario& scenario = shrunk.value().scenario;
     parsed.files = {scenario.source.file};

@@ -152,6 +152,8 @@ int shrink_command(const Words& words) {
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);
     if (!file) return report_errors(file.errors());
     std::vector<scenarios::Scenario> runnable{file.value().scenario};
+    if (const auto error = error_for_property(file.value().saved, file.value().folder))
+        return report_errors({*error});
     if (const auto error = adopt_options(parsed, file.value(), options))
         return report_errors({*error});
     if (const auto code = choose_raft(parsed, options, runnable)) return *code;

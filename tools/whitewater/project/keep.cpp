@@ -9,6 +9,7 @@
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
+#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
 #include "tools/whitewater/project/portable_files.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -109,8 +110,8 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     const Result<KeptExample> example = scenarios::read_example(request.folder);
     if (!example) return example.errors();
     // Such a property is code in the user's unit test, which `whitewater test` doesn't run.
-    if (example.value().finding.id == scenarios::failed_property)
-        return {about(request.folder, "only its test has the property that failed")};
+    if (const Result<SavedVerdict> saved = read_verdict(FailureFolder(request.folder)))
+        if (const auto error = error_for_property(saved.value(), request.folder)) return {*error};
     if (example.value().raft.empty() && !raft_of(project).is_empty())
         return {
             about(request.folder,

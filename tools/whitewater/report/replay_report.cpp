@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/safety/names.hpp"
+#include "scenarios/failure/files.hpp"
 #include "scenarios/runner/judge/subcase.hpp"
 #include "scenarios/runner/report.hpp"
 
@@ -21,6 +22,7 @@ void add_check(const scenarios::Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding.subcase) : "";
+    if (finding.id == scenarios::failed_property) json["title"] = "A property of the test failed";
     const char* severity = "";
     if (is_violation) severity = is_property(*check) ? "property" : "rule";
     json["severity"] = severity;

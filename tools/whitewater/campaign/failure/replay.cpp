@@ -47,7 +47,8 @@ class Replay {
     int run() {
         Scenario shown = options_.scenarios.front();
         RunResult result;
-        const bool is_shrunk = choose_run(shown, result);
+        const bool is_shrunk = !failure_.saved.of_property && choose_run(shown, result);
+        if (failure_.saved.of_property) result = result_for_property(shown);
         if (!is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
@@ -62,9 +63,10 @@ class Replay {
             summary.note_early_end(Verdict::interrupted, "replay it again");
         } else {
             const Seeds seed{result.seed, result.seed};
-            const std::string command = failure_.is_trace
-                                            ? command_to_replay(options_, failure_.trace_file)
-                                            : command_to_run(options_, shown.source.file, seed);
+            std::string command = failure_.is_trace
+                                      ? command_to_replay(options_, failure_.trace_file)
+                                      : command_to_run(options_, shown.source.file, seed);
+            if (failure_.saved.of_property) command = printable(failure_.saved.test_command);
             show(shown, result, command);
             RunRecord record = record_of({result.seed}, {result});
             if (record.has_failed())
@@ -114,6 +116,22 @@ class Replay {
         shown = shrunk;
         result = *shrunk_result;
         return true;
+    }
+
+    // We lack the test's code. But a run with the same fingerprint shows that code the same things.
+    RunResult result_for_property(const Scenario& scenario) {
+        RunResult result = result_in_new_process(scenario, options_);
+        if (was_interrupted(result)) return result;
+        if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
+            remark_ = "the run is the same as in the test, whose property failed in it\n";
+            result.findings = {*failure_.saved.of_property};
+        } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
+            result.findings = {scenarios::make_finding(
+                Verdict::undecided, "property.undecided",
+                "the run has changed, so only its test can tell whether the property holds")};
+        }
+        result.verdict = result.findings.front().verdict;
+        return result;
     }
 
     bool has_saved_failure(const RunResult& result) const {
@@ -192,6 +210,10 @@ class Replay {
         RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
         RunFiles files(single_run);
+        // Only the saved trace has the test's finding.
+        if (failure_.saved.of_property && has_saved_failure(result))
+            if (Result<Bytes> trace = read_file(failure_.trace_file))
+                files.keep({result.seed, 0}, std::move(trace.value()));
         RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
@@ -201,9 +223,11 @@ class Replay {
             files.print_failure(0, printed, command);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
-        if (has_failed && !has_saved_failure(result) && !failure_.saved.id.empty())
+        const bool is_decided = result.verdict != Verdict::undecided;
+        if (has_failed && is_decided && !has_saved_failure(result) && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
-        if (has_failed && !options_.explain) next_command_ = advice_to_explain;
+        if (has_failed && !options_.explain && !failure_.saved.of_property)
+            next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");
         // print_failure() has already explained a failed run.

@@ -197,9 +197,6 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
 
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options) {
-    if (file.saved.id == scenarios::failed_property)
-        return about(file.folder,
-                     "only its test has the property that failed; run " + file.saved.test_command);
     options.terms.add(file.saved.terms.flags());
     if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
     if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {

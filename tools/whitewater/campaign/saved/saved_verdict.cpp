@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "scenarios/failure/project/project.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/saved/json_input.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -23,6 +24,14 @@ SavedRaft saved_raft_in(const Json& json) {
         json.at("directory").get<std::string>(),
         json.at("directory_from_folder").get<std::string>(),
         json.at("needs").get<std::vector<std::string>>()};
+}
+
+scenarios::Finding property_in(const Json& json) {
+    scenarios::Finding finding = scenarios::make_finding(
+        scenarios::Verdict::expectation, scenarios::failed_property, json.value("sentence", ""));
+    finding.at = Time{json.value("at_us", std::int64_t{0})};
+    finding.event = count_in(json.at("event"));
+    return finding;
 }
 
 }  // namespace
@@ -42,11 +51,18 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
         saved.test_command = json.value("test_command", "");
         saved.defaults = json.value("raft_defaults", scenarios::OptionValues());
+        saved.fingerprint = json.value("fingerprint", "");
+        if (saved.id == scenarios::failed_property) saved.of_property = property_in(finding);
         saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
     });
     if (!errors.empty()) return errors;
     return saved;
+}
+
+std::optional<Diagnostic> error_for_property(const SavedVerdict& saved, const std::string& folder) {
+    if (!saved.of_property) return std::nullopt;
+    return about(folder, "only its test has the property that failed; run " + saved.test_command);
 }
 
 SavedVerdict verdict_beside(const std::filesystem::path& file) {

@@ -34,12 +34,18 @@ struct SavedVerdict {
     VerdictOptions options;
     scenarios::OptionValues defaults;  // the adapter's default options at that time
     std::string symptom;               // the ID with which the failure began; may be empty
+    // For a failure of a test's own property, which only that test could find again.
+    std::optional<scenarios::Finding> of_property;
+    std::string fingerprint;  // of the run, in hexadecimal digits
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {
         return id == found.id || id == found.signature || found.was_called(id);
     }
 };
+
+// Returns an error if only the test that wrote the folder can tell whether it still fails.
+std::optional<Diagnostic> error_for_property(const SavedVerdict& saved, const std::string& folder);
 
 Result<SavedVerdict> read_verdict(const FailureFolder& folder);
 // Returns the verdict of the failure's folder that holds this scenario. Returns an empty one if the

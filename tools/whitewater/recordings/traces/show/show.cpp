@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "kv/trace_schema.hpp"
+#include "scenarios/failure/files.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
@@ -76,11 +77,13 @@ class EventPrinter {
             if (options_.why) follow_faults(record);
             const std::size_t first_fact = next_fact;
             next_fact = follow_facts(next_fact, record.seq);
-            if (!selected_[record.seq - 1]) continue;
-            event(record);
-            if (options_.why) changes(first_fact, next_fact);
-            if (options_.why && record.kind == sim::Kind::drop) loss_reasons(record);
-            ++shown;
+            if (selected_[record.seq - 1]) {
+                event(record);
+                if (options_.why) changes(first_fact, next_fact);
+                if (options_.why && record.kind == sim::Kind::drop) loss_reasons(record);
+                ++shown;
+            }
+            if (!options_.why) assertion_after(record);
             out_.flush_if_large();
         }
         out_.text() += '\n';
@@ -186,6 +189,15 @@ class EventPrinter {
         row(record, formatter_.describe(record));
         for (const std::string& remark : formatter_.remarks(record))
             below_event("> " + remark, Style::faint);
+    }
+
+    // A test's assertion is no event, because the run is the same without it.
+    void assertion_after(const Record& record) {
+        if (trace_.findings.empty() || record.time < options_.from || record.time > options_.to)
+            return;
+        const sim::TraceFinding& first = trace_.findings.front();
+        if (first.id == scenarios::failed_property && first.event == record.seq)
+            below_event("the test fails " + printable(first.sentence), Style::bad);
     }
 
     void below_event(const std::string& text, Style style = Style::plain) {
