@@ -97,7 +97,10 @@ whitewater_layer(testing FOLDER scenarios/testing
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE
   $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)
-target_compile_definitions(whitewater_testing PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+target_include_directories(whitewater_testing PUBLIC  # for <whitewater/test.hpp>
+  $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/scenarios/testing/include>)
+target_compile_definitions(whitewater_testing PRIVATE
+  WHITEWATER_VERSION="${PROJECT_VERSION}" WHITEWATER_WITHOUT_FRAMEWORKS)
 
 find_package(Boost CONFIG ${required} QUIET COMPONENTS program_options)
 if(NOT TARGET Boost::program_options)

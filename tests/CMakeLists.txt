@@ -269,6 +269,12 @@ whitewater_script(adapter_programs tools TIER ci
 whitewater_script(decisions tools TIER ci
   COMMAND ${tests}/kv/decisions/check ${whitewater})
 
+# A property test in C++ reports one failure, and leaves a folder for the commands.
+foreach(part Examples Failures Projects)
+  whitewater_script(properties/${part} properties TIER ci COMMAND ${tests}/scenarios/live/check
+    ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/property_samples ${part})
+endforeach()
+
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Debugger Recording Sanitizers)
   whitewater_script(failure/${part} failure TIER ci

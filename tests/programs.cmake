@@ -76,7 +76,7 @@ whitewater_test(kv LINKS ${bugs} whitewater::kv whitewater::trace)
 whitewater_test(scenarios/bugs LINKS ${bugs} raft_harness)
 whitewater_test(scenarios/checkers LINKS ${bugs} whitewater::scenarios)
 whitewater_test(scenarios/language LINKS whitewater::language)
-whitewater_test(scenarios WITHOUT fingerprint SLOW Shrinker/StoryOfABug.* Swarm/FindsAPlantedBug.*
+whitewater_test(scenarios WITHOUT fingerprint live/samples SLOW Shrinker/StoryOfABug.* Swarm/FindsAPlantedBug.*
   LINKS ${bugs} whitewater::testing whitewater::budgets)
 whitewater_test(tools WITHOUT cpp server replay
   SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
@@ -87,6 +87,14 @@ endif()
 
 if(ci IN_LIST running_tiers)
   include(dialects/programs.cmake)
+  set(samples scenarios/live/samples)
+  add_executable(property_samples ${samples}/examples.cpp ${samples}/failures.cpp)
+  target_compile_options(property_samples PRIVATE -O0)
+  add_executable(property_examples EXCLUDE_FROM_ALL ${samples}/examples.cpp)  # for the benchmark
+  foreach(program property_samples property_examples)
+    target_link_libraries(${program} PRIVATE
+      ${bugs} whitewater::testing whitewater::warnings rapidcheck GTest::gtest_main)
+  endforeach()
 else()
   whitewater_left_to(ci dialects dialects)
 endif()

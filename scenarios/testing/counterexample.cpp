@@ -14,6 +14,8 @@
 #include "scenarios/failure/saved_defaults.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/test_project.hpp"
 #include "sim/trace/binary.hpp"
 
 namespace whitewater::testing {
@@ -26,15 +28,6 @@ namespace {
 
 std::string folder_name_of(const std::string& test) {
     return "failure_of_" + test;
-}
-
-// Returns the name of the Raft for a report, or "" for ours. A test may have set its own consensus
-// without naming it.
-std::string raft_under_test() {
-    using Function = decltype(&kv::our_raft);
-    const Function* const function = run_options().consensus.target<Function>();
-    const bool is_ours = function != nullptr && *function == kv::our_raft;
-    return is_ours || !run_options().raft.empty() ? run_options().raft : "the Raft of a test";
 }
 
 class ProgressExecutor final : public PropertyExecutor {
@@ -56,8 +49,8 @@ class ProgressExecutor final : public PropertyExecutor {
 
 class TestFolderWriter final : public scenarios::FolderWriter {
   public:
-    TestFolderWriter(scenarios::FailureOrigin origin, const PropertyExecutor& executor)
-        : FolderWriter(std::move(origin)), executor_(executor) {}
+    TestFolderWriter(scenarios::FailureOrigin origin, const FailedTest& test)
+        : FolderWriter(std::move(origin)), test_(test) {}
 
     bool write(const std::string& file, std::string_view content) override {
         const std::string unfinished = file + ".new";
@@ -71,8 +64,8 @@ class TestFolderWriter final : public scenarios::FolderWriter {
 
   private:
     std::optional<RunResult> result_of(const Scenario& scenario) override {
-        RunResult result = executor_.judged(run_here(scenario, run_options()));
-        result.raft = raft_under_test();
+        RunResult result = test_.judged(run_here(scenario, run_options()));
+        result.raft = name_of_raft();
         return result;
     }
     Bytes record(scenarios::RecordedRun& run) override {
@@ -89,38 +82,40 @@ class TestFolderWriter final : public scenarios::FolderWriter {
         run_here(scenario, files.watching(run_options()));
     }
 
-    const PropertyExecutor& executor_;
+    const FailedTest& test_;
 };
 
-// Returns the command that repeats the current test's failure. It passes WHITEWATER_SEEDS on,
+// Returns the command that runs the current test with this variable. It passes WHITEWATER_SEEDS on,
 // because the number of seeds is part of the tests' names.
-std::string command_of_test(const std::filesystem::path& folder) {
+std::string command_of_test(const char* variable, const std::string& value) {
     std::error_code unknown;
     const std::string program = std::filesystem::read_symlink("/proc/self/exe", unknown);
     const char* const seeds = std::getenv("WHITEWATER_SEEDS");
     const std::string selector = selector_of_test() == nullptr ? "" : selector_of_test()();
-    return fmt::format("{}WHITEWATER_REPLAY={} {}{}",
-                       seeds == nullptr ? "" : "WHITEWATER_SEEDS=" + shell_word(seeds) + " ",
-                       shell_word(folder), program.empty() ? "TEST_PROGRAM" : shell_word(program),
-                       selector.empty() ? "" : " " + shell_word(selector));
+    return fmt::format(
+        "{}{}={} {}{}", seeds == nullptr ? "" : "WHITEWATER_SEEDS=" + shell_word(seeds) + " ",
+        variable, shell_word(value), program.empty() ? "TEST_PROGRAM" : shell_word(program),
+        selector.empty() ? "" : " " + shell_word(selector));
 }
 
 // Returns what the failure's folder must record so that the run can be repeated: the options, the
 // Raft, and the test's command. REQUIRES: `result` has a finding.
-scenarios::FailureOrigin origin_of_test(const std::filesystem::path& folder,
-                                        const RunResult& result) {
+scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult& result) {
     const scenarios::RunOptions& run = run_options();
     scenarios::FailureOrigin origin{{{}, std::nullopt, run.known, run.strict, run.fail_on}};
     for (const scenarios::FaultKind kind : run.inert)
         origin.options.settings.push_back(fmt::format("inert={}", word_for(kind)));
     if (run.max_events != scenarios::default_max_events) origin.options.max_events = run.max_events;
-    origin.raft = raft_under_test();
+    origin.raft = name_of_raft();
     origin.defaults = defaults_of(run.guest);
     origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
-    origin.test_command = command_of_test(folder);
-    // The command line has neither the test's own Raft nor the code of its property.
-    origin.needs_test =
-        !origin.raft.empty() || result.findings.front().id == scenarios::failed_property;
+    origin.source = raft_under_test().source;
+    const bool is_live = !test.rapidcheck_params.empty();
+    origin.test_command = is_live ? command_of_cases(test.rapidcheck_params)
+                                  : command_of_test("WHITEWATER_REPLAY", folder_of_test(test.name));
+    // The command line has neither a Raft that is linked into the test, nor the test's property.
+    const bool lacks_raft = !origin.raft.empty() && (origin.source.is_empty() || !is_live);
+    origin.needs_test = lacks_raft || result.findings.front().id == scenarios::failed_property;
     return origin;
 }
 
@@ -155,20 +150,31 @@ std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
     return scenarios::Shrinker(executor, note_improvement).shrink(scenario, scenarios::symptom_in);
 }
 
+std::string folder_of_test(const std::string& name) {
+    const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
+    const auto folder =
+        std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name);
+    std::error_code ignored_error;
+    return std::filesystem::absolute(folder, ignored_error).lexically_normal();
+}
+
+std::string command_of_cases(const std::string& rapidcheck_params) {
+    // The project decides which Raft is tested.
+    const std::string project = file_of_project();
+    std::error_code ignored;
+    const std::string path = std::filesystem::absolute(project, ignored).lexically_normal();
+    return (project.empty() ? "" : "WHITEWATER_PROJECT=" + shell_word(path) + " ") +
+           command_of_test("RC_PARAMS", rapidcheck_params);
+}
+
 // Writes the folder of a failed test, with the original and the shrunk scenario, a trace, and a
 // report. Returns the test's failure message: the explanation, the shrunk scenario, and how to
 // repeat it. If the folder can't be written, the message says so.
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
-                                const std::string& name, const PropertyExecutor& executor) {
-    const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
-    std::error_code ignored_error;
-    const std::string folder =
-        std::filesystem::absolute(
-            std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name),
-            ignored_error)
-            .lexically_normal();
-    const scenarios::FailureOrigin origin = origin_of_test(folder, found.result);
-    TestFolderWriter writer(origin, executor);
+                                const FailedTest& test) {
+    const std::string folder = folder_of_test(test.name);
+    const scenarios::FailureOrigin origin = origin_of_test(test, found.result);
+    TestFolderWriter writer(origin, test);
     const std::string text = writer.text_of(shrunk);
     found.result.raft = origin.raft;
     const scenarios::FailureFolder saved(folder);
@@ -177,11 +183,15 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
         writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk) &&
         writer.write(folder + ".scenario", text) &&
         writer.write(folder + ".trace", saved.text_of(scenarios::failure_files::shrunk_trace));
-    std::string message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
+    std::string message;
+    if (test.opening.empty() || shrunk.finding.id != scenarios::failed_property)
+        message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
+    message += test.opening;
     message += "\n" + scenarios::without_first_comment(text);
     message += fmt::format("\n  id: {}\n", shrunk.finding.id);
     if (!is_saved) return message + fmt::format("It could not be saved in {}.\n", folder);
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
+    message += fmt::format("  view it with\n    whitewater view {}\n", shell_word(folder));
     return message + fmt::format("  repeat it with\n    {}\n", origin.test_command);
 }
 

@@ -12,6 +12,13 @@
 
 namespace whitewater::testing {
 
+// Returns true if nothing has cut the run short, and no check has failed. A fault without an effect
+// makes a run vacuous, which a random scenario may be. A test's property must still hold in it.
+inline bool has_reached_its_end(const scenarios::RunResult& result) {
+    return result.verdict == scenarios::Verdict::passed ||
+           (result.verdict == scenarios::Verdict::vacuous && !was_ended_by_known(result));
+}
+
 // An executor that runs scenarios in the test's own process, and adds a finding if a run violates
 // the test's property.
 class PropertyExecutor : public scenarios::LocalExecutor {
@@ -27,12 +34,8 @@ class PropertyExecutor : public scenarios::LocalExecutor {
         });
     }
     scenarios::RunResult judged(scenarios::RunResult result) const {
-        // A fault without an effect makes a run vacuous, which a random scenario may be. The
-        // property must still hold in that run.
-        const bool has_ended =
-            result.verdict == scenarios::Verdict::passed ||
-            (result.verdict == scenarios::Verdict::vacuous && !was_ended_by_known(result));
-        const std::string problem = property_ && has_ended ? property_(result) : "";
+        const std::string problem =
+            property_ && has_reached_its_end(result) ? property_(result) : "";
         if (problem.empty()) return result;
         result.verdict = scenarios::Verdict::expectation;
         result.findings = {
@@ -52,10 +55,25 @@ std::string finding_text(const scenarios::Scenario& scenario, const scenarios::R
 std::optional<scenarios::Shrunk> shrink_with_progress(const scenarios::Scenario& scenario,
                                                       const Property& property);
 
-// Saves the failure of the test `name`. Returns the test's message: the short explanation of the
+// Returns the absolute path of the folder for the failure of the test `name`.
+std::string folder_of_test(const std::string& name);
+
+// Returns the command that runs the current test with these RC_PARAMS, from any directory.
+std::string command_of_cases(const std::string& rapidcheck_params);
+
+struct FailedTest {
+    std::string name;
+    // Adds the test's own failure to the result of a run that has it.
+    std::function<scenarios::RunResult(scenarios::RunResult)> judged;
+    // Only simulate() has these: the RC_PARAMS that repeat the case, and its own first words.
+    std::string rapidcheck_params{};
+    std::string opening{};
+};
+
+// Saves the failure of the test. Returns the test's message: the short explanation of the
 // shrunk run, its scenario, its ID, and the command that repeats it.
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
-                                const std::string& name, const PropertyExecutor& executor);
+                                const FailedTest& test);
 
 // Returns the file to run in place of the test `name`, if WHITEWATER_REPLAY names its folder.
 std::optional<std::string> scenario_to_replay(const std::string& name);

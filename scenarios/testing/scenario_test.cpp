@@ -4,26 +4,19 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <memory>
-#include <stdexcept>
 #include <utility>
 
-#include "scenarios/failure/words.hpp"
-#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/programs/pipe.hpp"
-#include "scenarios/programs/shared_object.hpp"
 #include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/guest_raft.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
 #include "scenarios/runner/totals/substance.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "scenarios/testing/counterexample.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 
 namespace whitewater::testing {
@@ -33,28 +26,6 @@ using scenarios::Scenario;
 using scenarios::Verdict;
 
 namespace {
-
-// The Raft under test; null: Whitewater's own.
-std::unique_ptr<scenarios::GuestRaft>& guest() {
-    static std::unique_ptr<scenarios::GuestRaft> raft;
-    return raft;
-}
-
-const raft::guest::Adapter* adapter() {
-    return guest() == nullptr ? nullptr : &guest()->adapter();
-}
-
-// Those of use_option().
-scenarios::OptionValues& fixed_options() {
-    static scenarios::OptionValues options;
-    return options;
-}
-
-// The runs since take_exemptions() was last called.
-scenarios::Tally& recent_runs() {
-    static scenarios::Tally tally;
-    return tally;
-}
 
 std::string seed_of(scenarios::RunId run) {
     return fmt::format("seed {}", run.seed);
@@ -91,20 +62,19 @@ std::string describe(const Scenario& scenario, const RunResult& result, const Re
     if (!shrunk)
         return finding_text(scenario, result) +
                "It passes if it runs again, so the code keeps some state.\n";
-    return save_counterexample({scenario, result}, *shrunk, test.name,
-                               PropertyExecutor(test.property));
+    const auto judged = [&test](RunResult run) {
+        return PropertyExecutor(test.property).judged(std::move(run));
+    };
+    return save_counterexample({scenario, result}, *shrunk, {test.name, judged});
 }
 
 // A known failure has set the verdict. So this repeats and shrinks the run with these IDs known.
 std::string describe_behind(const std::set<std::string>& ids, const Scenario& scenario,
                             const Request& test) {
-    const std::set<std::string> usual = run_options().known;
-    run_options().known.insert(ids.begin(), ids.end());
+    const FurtherKnownIds known(ids);
     const RunResult result = run_here(scenario, run_options());
-    std::string text = result.findings.empty() ? "a failure doesn't repeat; the code keeps state\n"
-                                               : describe(scenario, result, test);
-    run_options().known = usual;
-    return text;
+    return result.findings.empty() ? "a failure doesn't repeat; the code keeps state\n"
+                                   : describe(scenario, result, test);
 }
 
 std::string try_seeds(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
@@ -117,8 +87,10 @@ std::string try_seeds(const Scenario& scenario, std::uint64_t first, std::uint64
             fmt::print(stderr, "{}", to_text(warning));
     Scenario seeded = scenario;
     for (const auto& [option, value] : project.options()) seeded.setup.options[option] = value;
-    for (const auto& [option, value] : fixed_options()) seeded.setup.options[option] = value;
-    if (const auto mistakes = option_mistakes(adapter(), seeded); !mistakes.empty())
+    for (const auto& [option, value] : raft_under_test().options)
+        seeded.setup.options[option] = value;
+    if (const auto mistakes = option_mistakes(raft_under_test().adapter(), seeded);
+        !mistakes.empty())
         return to_text(mistakes.front());
     scenarios::Tally tally;
     for (std::uint64_t seed = first; seed <= last; ++seed) {
@@ -175,61 +147,6 @@ std::optional<std::string> content_of(const std::filesystem::path& file) {
 
 }  // namespace
 
-scenarios::RunOptions& run_options() {
-    static scenarios::RunOptions options;
-    return options;
-}
-
-void use_raft(const ww_raft& raft) {
-    if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
-        throw std::runtime_error(problem);
-    guest() = std::make_unique<scenarios::GuestRaft>(raft);
-    run_options().consensus = guest()->factory();
-    run_options().raft = guest()->title();
-    run_options().guest = guest().get();
-    fixed_options().clear();
-}
-
-void use_adapter(const std::string& file) {
-    const bool is_program = !programs::is_shared_object(file);
-    if (is_program) std::signal(SIGPIPE, SIG_IGN);  // a program that ends is a finding
-    const Result<const ww_raft*> raft = is_program
-                                            ? programs::open_pipe(scenarios::shell_word(file))
-                                            : programs::load_shared_object(file);
-    if (!raft) throw std::runtime_error(raft.errors().front().message);
-    use_raft(*raft.value());
-}
-
-void use_option(const std::string& name, const std::string& value) {
-    const std::string mistake = scenarios::option_mistake(adapter(), name, value);
-    if (!mistake.empty()) throw std::runtime_error(mistake);
-    fixed_options()[name] = value;
-}
-
-std::string obstacle(Scenario& scenario) {
-    std::string reason =
-        guest() == nullptr ? obstacle_for_our_raft(scenario) : guest()->obstacle(scenario);
-    if (reason.empty()) {
-        if (guest() != nullptr) drop_mutation(scenario);
-        return reason;
-    }
-    RunResult left_out;
-    left_out.seed = scenario.setup.seed;
-    left_out.exemptions = {{scenarios::not_applicable, scenario.source.file, reason}};
-    recent_runs().add(left_out);
-    return reason;
-}
-
-scenarios::Swarm swarm() {
-    scenarios::Swarm supported;
-    TestProject::current().apply_settings(supported);
-    if (guest() == nullptr) return supported;
-    for (const auto& [option, value] : fixed_options())
-        supported.base.setup.options[option] = value;
-    fit_to_guest(supported, *guest());
-    return supported;
-}
-
 // NOLINTNEXTLINE(readability-function-size): the fifth parameter is optional
 std::string first_failure(const Scenario& scenario, std::uint64_t first, std::uint64_t last,
                           const std::string& name, const Property& property) {
@@ -267,7 +184,8 @@ std::optional<std::string> replayed_failure(const std::string& name, const Prope
     const std::optional<std::string> text = content_of(*file);
     if (!text) return fmt::format("WHITEWATER_REPLAY: there is no file {}", *file);
     const Result<Scenario> saved = runnable(*text, *file);
-    const auto mistakes = saved ? option_mistakes(adapter(), saved.value()) : saved.errors();
+    const auto mistakes =
+        saved ? option_mistakes(raft_under_test().adapter(), saved.value()) : saved.errors();
     if (!mistakes.empty()) return to_text(mistakes.front());
     const RunResult result =
         PropertyExecutor(property).judged(run_here(saved.value(), run_options()));

@@ -116,6 +116,18 @@ std::vector<ScenarioPart> parts_of(const std::string& source, const std::string&
 
 namespace detail {
 
+// The calls of GoogleTest that rapidcheck.hpp needs. They are null in a program without it.
+struct GoogleTestCalls {
+    // Calls `code`. Returns its first failure, which GoogleTest doesn't get to see, or "".
+    std::string (*intercept)(const std::function<void()>& code) = nullptr;
+    void (*fail)(const std::string& message) = nullptr;
+    void (*record_reason)(const std::string& reason) = nullptr;  // as a property in JUnit's XML
+};
+GoogleTestCalls& googletest_calls();
+
+// Returns a failed assertion as one line. For RC_ASSERT, `file` is empty.
+std::string assertion_text(const std::string& message, const std::string& file, int line);
+
 // Says on standard error that a test has failed, because shrinking may take minutes. The line names
 // no server, since the shrunk run may have others.
 void announce_failure(const std::string& name, std::uint64_t seed, const std::string& id);

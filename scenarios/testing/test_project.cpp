@@ -22,12 +22,6 @@ std::string& project_of_sources() {
     return file;
 }
 
-// Returns the path of the project's whitewater.toml, or "" if there is none.
-std::string file_of_project() {
-    if (const char* given = std::getenv("WHITEWATER_PROJECT")) return given;
-    return scenarios::find_project().value_or(project_of_sources());
-}
-
 scenarios::RetryRunner runner_with(const scenarios::RunOptions& options) {
     const auto executor = [options](const std::set<std::string>& known) {
         return std::make_unique<scenarios::LocalExecutor>(with_known_ids(options, known));
@@ -46,6 +40,11 @@ bool is_drawn_as_usual(const scenarios::Scenario& scenario, const TestProject& p
 }
 
 }  // namespace
+
+std::string file_of_project() {
+    if (const char* given = std::getenv("WHITEWATER_PROJECT")) return given;
+    return scenarios::find_project().value_or(project_of_sources());
+}
 
 bool has_project(const std::string& source_file) {
     if (const auto file = scenarios::find_project(std::filesystem::path(source_file).parent_path()))

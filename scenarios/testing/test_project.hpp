@@ -16,6 +16,9 @@ class KnownCauses;
 
 namespace whitewater::testing {
 
+// Returns the path of the project's whitewater.toml, or "" if there is none.
+std::string file_of_project();
+
 class TestProject {
   public:
     // Returns the project of the tests, which is empty if there is no file. The first call for a

@@ -66,6 +66,8 @@ struct Shrunk {
     std::uint64_t events = 0;  // of its run
     std::uint64_t runs = 0;    // how many scenarios were run to find it
     Cutoff cutoff = Cutoff::none;
+    // Something else has shrunk it, so it keeps its comments, and each `wait` stays as it is.
+    bool is_verbatim = false;
 };
 
 class Shrinker {

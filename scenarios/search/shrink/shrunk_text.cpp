@@ -39,7 +39,8 @@ std::string to_text(const Shrunk& shrunk) {
     return comment(fmt::format(
                "{}: {}: {}", name_of(finding.verdict), finding.name,
                printable(finding.summary.empty() ? finding.sentence : finding.summary))) +
-           "\n" + print(scenario_of(draft_of(shrunk.scenario)));
+           "\n" +
+           print(shrunk.is_verbatim ? shrunk.scenario : scenario_of(draft_of(shrunk.scenario)));
 }
 
 std::string cutoff_note(const Shrunk& shrunk) {

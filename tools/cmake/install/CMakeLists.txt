@@ -41,6 +41,7 @@ install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_r
   whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
   whitewater_failure whitewater_programs whitewater_testing whitewater_budgets whitewater)
 install(CODE "install_headers(. [[${checker_headers}]])" COMPONENT simulator)
+install_folder(simulator scenarios/testing/include [[\.hpp$]] include)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
   install(TARGETS whitewater-server DESTINATION bin COMPONENT simulator OPTIONAL)

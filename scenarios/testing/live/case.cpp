@@ -1,0 +1,279 @@
+// Feeds the calls of a test to the runner, and decides when its body has to end.
+#include "scenarios/testing/live/case.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/testing/assertion.hpp"
+#include "scenarios/testing/counterexample.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::test::detail {
+
+namespace {
+
+// Unwinds the body. It is no std::exception, so a test doesn't catch it by accident.
+struct CaseIsOver {};
+
+// Returns why the runner would have to know the step before the run begins, or "".
+std::string_view why_not_live(const scenarios::Step& step) {
+    if (std::holds_alternative<scenarios::Repeat>(step.action)) return "write a loop in C++";
+    if (new_settings_in(step) != nullptr) return "put the settings into Options::setup";
+    const scenarios::Condition* condition = condition_of(step);
+    const auto* count =
+        condition == nullptr ? nullptr : std::get_if<scenarios::MessageCount>(&condition->test);
+    if (count != nullptr && count->since != Time{})
+        return "name the time with the step 'let start = now', and write 'since start'";
+    return "";
+}
+
+// The place of the mistake in the recording would mean nothing to the reader.
+std::string without_place(const Diagnostic& mistake) {
+    const std::string text = to_text(mistake);
+    return printable(mistake.message) + text.substr(text.find('\n'));
+}
+
+}  // namespace
+
+Case::Case(scenarios::Scenario start, SharedByCases& shared)
+    : start_(std::move(start)),
+      shared_(shared),
+      recording_(start_, shared.steps_so_far),
+      options_(watching_options()),
+      loop_(start_, options_) {
+    end_.last_call = shared.caller;
+}
+
+scenarios::RunOptions Case::watching_options() {
+    scenarios::RunOptions options = testing::run_options();
+    options.seed = start_.setup.seed;
+    options.observer = &observations_;
+    options.watch = [this, watch = options.watch](const kv::Cluster& cluster) {
+        if (watch) watch(cluster);
+        check_predicates();
+    };
+    return options;
+}
+
+CaseEnd Case::run(const std::function<void(Cluster&)>& body) {
+    advance([this] { return loop_.begin(); });
+    try {
+        end_if_over();
+        Cluster cluster(*this);
+        body(cluster);
+    } catch (...) {
+        note_exception();
+    }
+    // The predicates may refer to the body's variables, which are gone.
+    invariants_.clear();
+    goals_.clear();
+    finish();
+    end_.recording = recording_.scenario();
+    label(end_.recording);
+    if (must_run_again_) end_.result.reset();
+    return std::move(end_);
+}
+
+void Case::object(Objection objection) {
+    if (end_.objection.kind != Objection::Kind::none) return;
+    end_.objection = std::move(objection);
+    if (end_.objection.kind != Objection::Kind::failure) return;
+    testing::find_place_in_message(end_.objection);
+    end_.assertion =
+        scenarios::make_finding(scenarios::Verdict::expectation, scenarios::failed_property,
+                                testing::in_one_line(end_.objection));
+    end_.assertion = loop_.found_now(end_.assertion);
+    end_.assertion.sentence.insert(0, "at " + to_text(end_.assertion.at) + ", ");
+}
+
+void Case::end_with(Objection::Kind kind, const std::string& message, Caller caller) {
+    object({kind, message, caller.file, caller.line});
+    throw CaseIsOver{};
+}
+
+void Case::note_exception() {
+    try {
+        throw;
+    } catch (const CaseIsOver&) {
+        return;
+    } catch (...) {
+        object(shared_.current_exception());
+    }
+}
+
+void Case::end_if_over() const {
+    if (has_run_ended_ || end_.objection.kind != Objection::Kind::none) throw CaseIsOver{};
+}
+
+void Case::begin_action(Caller caller) {
+    if (is_in_predicate_)
+        end_with(Objection::Kind::mistake, "a predicate must not act on the cluster", caller);
+    if (end_.result)
+        end_with(Objection::Kind::mistake,
+                 "recover() has ended the run, so only queries may follow; to go on after faults, "
+                 "call heal(), restart(), and await_convergence() instead",
+                 caller);
+    end_if_over();
+    end_.last_call = caller;
+}
+
+// Calls the runner. If that throws, an ordinary run of the recording will say what went wrong.
+void Case::advance(const std::function<bool()>& goes_on) {
+    try {
+        if (!goes_on()) has_run_ended_ = true;
+    } catch (const std::exception&) {
+        has_run_ended_ = true;
+        must_run_again_ = true;
+    }
+}
+
+std::vector<scenarios::Step> Case::checked_steps(const std::string& lines, Caller caller) {
+    Result<std::vector<scenarios::Step>> steps = recording_.parse(lines);
+    if (!steps) end_with(Objection::Kind::mistake, without_place(steps.errors().front()), caller);
+    if (steps.value().empty()) end_with(Objection::Kind::mistake, "this is no step", caller);
+    for (const scenarios::Step& step : steps.value()) check_step(step, caller);
+    return std::move(steps.value());
+}
+
+void Case::check_step(const scenarios::Step& step, Caller caller) {
+    // The needs of a change of members depend on the earlier ones.
+    const bool is_request = std::holds_alternative<scenarios::Administration>(step.action);
+    scenarios::Scenario scenario = is_request ? recording() : start_;
+    scenario.steps.push_back(step);
+    for (scenarios::Step& unplaced : scenario.steps) unplaced.at = {};
+    if (const std::string reason = testing::obstacle_for_raft(scenario); !reason.empty())
+        end_with(Objection::Kind::skip, reason, caller);
+    if (const std::vector<Diagnostic> mistakes = testing::mistakes_for_raft(scenario);
+        !mistakes.empty())
+        end_with(Objection::Kind::mistake, mistakes.front().message, caller);
+    if (const std::string_view instead = why_not_live(step); !instead.empty())
+        end_with(Objection::Kind::mistake,
+                 fmt::format("'{}' works only in a scenario file; {}", step.text, instead), caller);
+}
+
+void Case::require(const std::string& line, Caller caller) {
+    checked_steps(line, caller);
+}
+
+void Case::perform(const std::string& lines, Caller caller) {
+    begin_action(caller);
+    for (const scenarios::Step& step : checked_steps(lines, caller)) {
+        record_and_run(step, caller);
+        end_if_over();
+    }
+}
+
+void Case::record_and_run(const scenarios::Step& step, Caller caller) {
+    recording_.add(step, caller);
+    if (!has_run_ended_) advance([&] { return loop_.perform(recording().steps.back()); });
+    check_predicates();
+    if (recording().steps.size() == scenarios::max_live_steps)
+        object({Objection::Kind::mistake,
+                fmt::format("a case must have fewer than {} steps", scenarios::max_live_steps),
+                caller.file, caller.line});
+}
+
+// A predicate has no text, so the wait is recorded as an `at` step. That step begins after the
+// first event of its microsecond, but the predicate may have needed the third. So it names the next
+// microsecond, and the wait goes on in the rare case that the predicate is false again by then.
+bool Case::wait_until(const Predicate& predicate, whitewater::Duration timeout, Caller caller) {
+    begin_action(caller);
+    require("wait " + to_text(timeout), caller);  // refuses a negative or a huge one
+    const Time end = cluster().world().now() + timeout;
+    const auto step_after = [this](Time time) {
+        return "at " + to_text(Time{} + (time - loop_.origin()) + microseconds(1));
+    };
+    const auto is_over = [&] {
+        return evaluate(predicate) || end_.objection.kind != Objection::Kind::none;
+    };
+    while (!is_over()) {
+        if (cluster().world().now() >= end) return false;
+        recording_.foresee(step_after(end));
+        advance([&] { return loop_.wait_until(is_over, end); });
+        const std::string line = step_after(has_run_ended_ ? end : cluster().world().now());
+        record_and_run(recording_.parse(line).value().front(), caller);
+        end_if_over();
+    }
+    end_if_over();
+    return true;
+}
+
+void Case::confirm(std::size_t step, const scenarios::Outcome& outcome) {
+    end_if_over();
+    const auto& call = std::get<scenarios::ClientOperation>(recording().steps.at(step).action);
+    const bool is_weaker = outcome.kind == scenarios::Outcome::Kind::any_answer &&
+                           call.outcomes.front().kind != scenarios::Outcome::Kind::any_outcome;
+    if (!is_weaker) recording_.demand(step, outcome);
+}
+
+// The live run has gone on after this operation, whereas the recording now fails there.
+void Case::refute(std::size_t step, const scenarios::Outcome& outcome, Caller caller) {
+    end_if_over();
+    recording_.demand(step, outcome);
+    recording_.cut_after(step);
+    end_.last_call = caller;
+    has_run_ended_ = true;
+    must_run_again_ = true;
+    throw CaseIsOver{};
+}
+
+void Case::always(const std::string& description, Predicate predicate, Caller caller) {
+    begin_action(caller);
+    invariants_.push_back({description, std::move(predicate), caller});
+    check_predicates();
+}
+
+void Case::sometimes(const std::string& description, Predicate predicate, Caller caller) {
+    begin_action(caller);
+    Goal& goal = shared_.goals.try_emplace(description, Goal{caller}).first->second;
+    goals_.push_back({&goal, std::move(predicate)});
+    check_predicates();
+}
+
+// Returns false if the predicate throws, which is an objection of its own.
+bool Case::evaluate(const Predicate& predicate) {
+    bool holds = false;
+    is_in_predicate_ = true;
+    try {
+        holds = predicate(Cluster(*this));
+    } catch (...) {
+        note_exception();
+    }
+    is_in_predicate_ = false;
+    return holds;
+}
+
+void Case::check_predicates() {
+    if (end_.objection.kind != Objection::Kind::none) return;
+    for (const Invariant& invariant : invariants_)
+        if (!evaluate(invariant.holds))
+            object({Objection::Kind::failure,
+                    fmt::format("always \"{}\" is violated", invariant.description),
+                    invariant.caller.file, invariant.caller.line});
+    for (const OpenGoal& open : goals_)
+        if (!open.goal->is_reached) open.goal->is_reached = evaluate(open.holds);
+}
+
+void Case::recover(Caller caller) {
+    begin_action(caller);
+    finish();
+    // The body may rely on a recovery, but the run may have ended without one.
+    if (!end_.result || !testing::has_reached_its_end(*end_.result)) has_run_ended_ = true;
+    end_if_over();
+}
+
+void Case::finish() {
+    if (end_.result || must_run_again_) return;
+    if (recording().steps.empty())  // a scenario needs a step
+        record_and_run(recording_.parse("wait 0s").value().front(), end_.last_call);
+    advance([this] {
+        end_.result = loop_.finish();
+        return true;
+    });
+}
+
+}  // namespace whitewater::test::detail
