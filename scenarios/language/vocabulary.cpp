@@ -124,13 +124,12 @@ constexpr auto reserved_setup_words = std::to_array<std::string_view>(
      "clock", "closing", "mutation", "must", "log"});
 
 constexpr auto step_statements = std::to_array<std::string_view>(
-    {"wait",      "at",        "await",   "let",        "expect",     "always",   "never",
-     "partition", "isolate",   "bridge",  "cut",        "slow",       "heal",     "drop",
-     "delay",     "duplicate", "hold",    "release",    "crash",      "restart",  "pause",
-     "resume",    "wipe",      "disk",    "clock",      "chaos",      "transfer", "add",
-     "promote",   "remove",    "members", "snapshot",   "load",       "stop",     "elect",
-     "repeat",    "damage",    "backup",  "restore",    "apply",      "kill",     "do",
-     "upgrade",   "downgrade", "force",   "any answer", "any outcome"});
+    {"wait",    "at",      "await",    "let",       "expect",  "always", "never",   "partition",
+     "isolate", "bridge",  "cut",      "slow",      "heal",    "drop",   "delay",   "duplicate",
+     "hold",    "release", "crash",    "restart",   "pause",   "resume", "wipe",    "disk",
+     "clock",   "chaos",   "transfer", "add",       "promote", "remove", "members", "snapshot",
+     "load",    "stop",    "elect",    "repeat",    "damage",  "backup", "restore", "apply",
+     "kill",    "do",      "upgrade",  "downgrade", "force"});
 
 constexpr auto other_words = std::to_array<std::string_view>({"among",        "attempt",
                                                               "as",           "batch",
@@ -163,10 +162,10 @@ constexpr auto other_words = std::to_array<std::string_view>({"among",        "a
 // Names may be equal to these words, because their place tells them apart. Never reserve a new
 // word, because files may use it as a name. selector.cpp shows how a free word can end a selector.
 constexpr auto free_words = std::to_array<std::string_view>(
-    {"elect",      "repeat",           "damage",    "backup",         "restore",    "garbling",
-     "read_index", "read_index_reply", "apply",     "kill",           "rename",     "read",
-     "do",         "answer",           "pre_vote",  "pre_vote_reply", "other",      "voter",
-     "loses",      "upgrade",          "downgrade", "force",          "any answer", "any outcome"});
+    {"elect",      "repeat",           "damage",    "backup",         "restore", "garbling",
+     "read_index", "read_index_reply", "apply",     "kill",           "rename",  "read",
+     "do",         "answer",           "pre_vote",  "pre_vote_reply", "other",   "voter",
+     "loses",      "upgrade",          "downgrade", "force"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {
@@ -197,6 +196,9 @@ std::vector<std::string_view> all_words() {
     std::sort(words.begin(), words.end());
     words.erase(std::unique(words.begin(), words.end()), words.end());
     for (const std::string_view word : free_words) std::erase(words, word);
+    // No name can be equal to a phrase such as "any answer".
+    std::erase_if(words,
+                  [](std::string_view word) { return word.find(' ') != std::string_view::npos; });
     return words;
 }
 
