@@ -55,10 +55,18 @@ pid_t start_shell(const std::string& script, int output) {
     ::_exit(command_not_found);
 }
 
+// A build may start a process between our look at its processes and their end, and that one would
+// survive. So all are suspended first, until no further one appears.
 void terminate_with_descendants(pid_t shell) {
-    const programs::Descendants descendants = programs::descendants_of(shell);
-    ::kill(shell, SIGTERM);
-    for (const pid_t process : descendants.processes) ::kill(process, SIGTERM);
+    std::set<pid_t> processes{shell};
+    for (std::size_t suspended = 0; suspended < processes.size();) {
+        for (const pid_t process : processes) ::kill(process, SIGSTOP);
+        suspended = processes.size();
+        const programs::Descendants descendants = programs::descendants_of(shell);
+        processes.insert(descendants.processes.begin(), descendants.processes.end());
+    }
+    for (const pid_t process : processes) ::kill(process, SIGTERM);
+    for (const pid_t process : processes) ::kill(process, SIGCONT);
 }
 
 // Prints what the pipe has within a moment, and adds it to `output`. Returns false if it had none.
