@@ -36,6 +36,9 @@ constexpr std::uint64_t other_seeds_to_try = 500;
 constexpr std::uint64_t enough_long_runs = 100;
 constexpr std::uint64_t enough_events = 2'000'000;
 
+// The ID of a run that differs from the one in which a test's property has failed.
+constexpr const char* undecided_property = "property.undecided";
+
 class Replay {
   public:
     Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
@@ -127,7 +130,7 @@ class Replay {
             result.findings = {*failure_.saved.of_property};
         } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
             result.findings = {scenarios::make_finding(
-                Verdict::undecided, "property.undecided",
+                Verdict::undecided, undecided_property,
                 "the run has changed, so only its test can tell whether the property holds")};
         }
         result.verdict = result.findings.front().verdict;
@@ -223,8 +226,9 @@ class Replay {
             files.print_failure(0, printed, command);
         else
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
-        const bool is_decided = result.verdict != Verdict::undecided;
-        if (has_failed && is_decided && !has_saved_failure(result) && !failure_.saved.id.empty())
+        const bool is_another = has_failed && !has_saved_failure(result) &&
+                                result.findings.front().id != undecided_property;
+        if (is_another && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain && !failure_.saved.of_property)
             next_command_ = advice_to_explain;
