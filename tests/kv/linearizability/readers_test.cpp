@@ -265,7 +265,7 @@ TEST(Readers, RequireAKeyIfTheFormatHasOne) {
                          {"h:2:", "get", "no key"}));
 }
 
-// tools/docs/formats.md describes this rule.
+// tools/docs/histories.md describes this rule.
 TEST(Readers, DetectKeysInEdnFromAllValues) {
     const auto suggested = [](const std::string& text) {
         return suggested_store_model(read_log(text, "h").value());

@@ -17,7 +17,7 @@ constexpr const char* wrong =
 
 // Returns the contents of the first block of the manual's page that starts with this text.
 std::string block_of_manual(const std::string& opening) {
-    const std::string text = testing::read_project_file("tools/docs/formats.md");
+    const std::string text = testing::read_project_file("tools/docs/histories.md");
     const std::size_t start = text.find("\n```" + opening);
     EXPECT_NE(start, std::string::npos) << opening;
     const std::size_t first_line = text.find('\n', start + 1) + 1;

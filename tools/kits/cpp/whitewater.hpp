@@ -29,6 +29,24 @@
 //     };
 //
 //     const ww_raft* whitewater_raft() { return ww::describe<Mine>({"mine", "1.0"}); }
+//
+// The guide has the main limits. These are the less common ones:
+//
+// - A thread that spins on an atomic without yielding looks like an infinite loop. A loop that
+//   polls without sleeping makes runs slow, so a warning names its function.
+// - Stack traces omit inlined functions, unless you add -fno-inline to CXXFLAGS. An exception's
+//   stack trace starts at its last `throw`.
+// - Without threads, only an exception has a full stack trace, and only with libstdc++ and RTTI.
+//   Any other crash names one function.
+// - Without threads, the kernel blocks sockets, threads, and child processes only on Linux 5.11 or
+//   later on x86-64, and only during the calls of a ww::Server. It doesn't under a debugger,
+//   Valgrind, or a sanitizer. syscall(), a shared library, and a child process can then reach a
+//   real network, and so can a global constructor. To attach a debugger later, tell it
+//   `handle SIGSYS nostop noprint`.
+// - The instructions rdtsc and rdrand escape the simulation, which `run --twice` detects.
+// - Your library may define a function of the C library, such as send(). If it wraps
+//   clock_gettime(), check with `run --twice` that it gets the simulated time, because some kernels
+//   don't let the kit redirect their clock.
 #pragma once
 
 #include <cstring>

@@ -19,7 +19,27 @@
 //	func (a *adapter) Execute(request ww.Request) (ww.Result, error) { ... }
 //	func (a *adapter) Status() ww.Status { return ww.Status{Role: a.role()} }
 //
-// Build it with `whitewater-go build`. guests/server is a complete adapter.
+// Give that file the line `//go:build whitewater`, and add `&& go1.21` if your go.mod names an
+// earlier version. If you can import your server, you may call [Main] from a program of your own
+// instead; use `go mod tidy -e` there, because this module isn't published. Build it with
+// `whitewater-go build`. guests/server is a complete adapter. Whitewater preempts the goroutines
+// in the module of Adapter.Library, and in Adapter.Packages.
+//
+// If your server
+//
+//   - stops working after a disk error without exiting: call m.Halt(err), so that it is restarted.
+//   - starts alone, and lets the others join: declare ww.FormsCluster. Bootstrap only if
+//     m.Incarnation is 1, and call m.Formed() once the server sees all of m.Members.
+//   - has a hard-coded election timeout: set FixedElectionTimeout and Raft.MinElectionTimeout.
+//   - keeps its role private: read it with sim.Field, or let a goroutine poll the server's API.
+//   - takes snapshots: declare ww.SupportsSnapshots, pass on m.Keep and m.SnapshotEvery unless it
+//     is 0, and report them to m.ReportSnapshots(). If a timer starts them, fire it every second.
+//   - changes its membership: declare ww.SupportsMembership and ww.PlannedChanges, add the method
+//     Change, and fill in Status.Members. A removed server calls m.Leave().
+//   - has a checksum, or watches: report observations with m.Observe and m.Subscribe.
+//   - has maintenance jobs: list them in Raft.Operations, and add the method Operate.
+//   - shuts down cleanly: declare ww.SupportsShutdown. It then gets SIGTERM, unless you add the
+//     method Shutdown.
 //
 // Each start of a server is a process of its own. Package net gives it simulated TCP, its files are
 // in sim.Folder, which is also its working directory, and what it prints goes to the trace.

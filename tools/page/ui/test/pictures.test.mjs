@@ -1,12 +1,12 @@
-// Compares the page for nine recorded runs with the pictures that are checked in. Tolerates small
-// differences between versions of Chromium.
+// Compares the page with the pictures that are checked in: those of nine recorded runs, and the
+// manual's screenshots. Tolerates small differences between versions of Chromium.
 //
 // environment: WHITEWATER_REWRITE=1 rewrites the pictures
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { browser, open, out, pageOfRun, root, settled } from './support.mjs';
+import { browser, open, out, pageOfRun, pageOfText, root, settled } from './support.mjs';
 
 const folder = join(root, 'tests/tools/replay/pictures');
 
@@ -25,16 +25,16 @@ before(async () => {
 });
 after(() => chrome.close());
 
-// Returns the picture at half its size, as WebP.
-const halved = (png) => comparer.evaluate(async (text) => {
+// Returns the picture as WebP, at half its size unless `scale` says otherwise.
+const asWebp = (png, scale = 0.5) => comparer.evaluate(async ([text, factor]) => {
   const image = await createImageBitmap(await (await fetch(text)).blob());
-  const canvas = new OffscreenCanvas(image.width / 2, image.height / 2);
+  const canvas = new OffscreenCanvas(image.width * factor, image.height * factor);
   const context = canvas.getContext('2d');
   context.imageSmoothingQuality = 'high';
   context.drawImage(image, 0, 0, canvas.width, canvas.height);
   const bytes = new Uint8Array(await (await canvas.convertToBlob({ type: 'image/webp', quality: 0.82 })).arrayBuffer());
   return btoa(String.fromCharCode(...bytes));
-}, `data:image/png;base64,${png.toString('base64')}`).then((text) => Buffer.from(text, 'base64'));
+}, [`data:image/png;base64,${png.toString('base64')}`, scale]).then((text) => Buffer.from(text, 'base64'));
 
 // Returns the share of blocks of 12 by 12 pixels whose mean color differs visibly.
 const difference = (first, second) => comparer.evaluate(async ([a, b]) => {
@@ -57,6 +57,16 @@ const difference = (first, second) => comparer.evaluate(async ([a, b]) => {
 const most = 0.02;
 const taken = new Map();
 
+async function expectPicture(file, seen) {
+  if (process.env.WHITEWATER_REWRITE) writeFileSync(file, seen);
+  assert.ok(existsSync(file), `${file} is missing: WHITEWATER_REWRITE=1 writes it`);
+  const share = await difference(readFileSync(file), seen);
+  const copy = join(out, basename(file));
+  if (share > most) writeFileSync(copy, seen);
+  assert.ok(share <= most, `${(100 * share).toFixed(1)} % differ: compare ${file} with ${copy}; ` +
+    'if the new one is right, WHITEWATER_REWRITE=1');
+}
+
 for (const [name, options] of pictures)
   test(`${name} looks like its picture`, async () => {
     const { page, close, problems } = await open(chrome, pageOfRun(name), options);
@@ -65,20 +75,24 @@ for (const [name, options] of pictures)
       await page.waitForFunction(() => window.whitewater.router.frame.session.readOnlyReason);
     await page.waitForSelector('.reasons[aria-busy]', { state: 'detached' });
     await settled(page);
-    const seen = await halved(await page.screenshot());
+    const seen = await asWebp(await page.screenshot());
     await close();
     assert.deepEqual(problems.errors, []);
     taken.set(name, seen);
-    const file = join(folder, `${name}.webp`);
-    if (process.env.WHITEWATER_REWRITE) {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(file, seen);
-    }
-    assert.ok(existsSync(file), `${file} is missing: WHITEWATER_REWRITE=1 writes it`);
-    const share = await difference(readFileSync(file), seen);
-    if (share > most) writeFileSync(join(out, `${name}.webp`), seen);
-    assert.ok(share <= most, `${(100 * share).toFixed(1)} % differ: compare ${file} with ${join(out, `${name}.webp`)}; ` +
-      'if the new one is right, WHITEWATER_REWRITE=1');
+    await expectPicture(join(folder, `${name}.webp`), seen);
+  });
+
+const guide = readFileSync(join(root, 'tools/docs/replay-page.md'), 'utf8');
+for (const view of ['investigate', 'watch'])
+  test(`the manual's screenshot of ${view} is current`, async () => {
+    const html = pageOfText('stale', /```scenario\n(.*?)```/s.exec(guide)[1]);
+    const { page, close } = await open(chrome, html, { width: 1280, height: 760 });
+    if (view === 'watch') await page.keyboard.press('Z');
+    await page.waitForSelector('.reasons[aria-busy]', { state: 'detached' });
+    await settled(page);
+    const seen = await asWebp(await page.screenshot({ animations: 'disabled' }), 1);
+    await close();
+    await expectPicture(join(root, 'tools/docs', `${view}.webp`), seen);
   });
 
 test('the comparison detects visible differences', async () => {
@@ -87,6 +101,6 @@ test('the comparison detects visible differences', async () => {
   const { page, close } = await open(chrome, pageOfRun('two_leaders'));
   await page.keyboard.press('Home');
   await settled(page);
-  assert.ok((await difference(taken.get('two_leaders'), await halved(await page.screenshot()))) > 2 * most, 'another event');
+  assert.ok((await difference(taken.get('two_leaders'), await asWebp(await page.screenshot()))) > 2 * most, 'another event');
   await close();
 });

@@ -9,7 +9,7 @@ import { tour } from './tour_claims.mjs';
 import { check, heading, make, press, reach, skip, timeOf } from './tour_reader.mjs';
 
 const file = startPage('tour');
-const manual = readFileSync(join(root, 'tools/docs/language.md'), 'utf8');
+const manual = readFileSync(join(root, 'tools/docs/teaching.md'), 'utf8');
 const example = /```scenario\n(#> lesson.*?)```/s.exec(manual)[1];
 const ids = Object.keys(tour);
 
