@@ -84,10 +84,34 @@ visit('the navigation leads to the tour', {}, async (page) => {
   await page.getByRole('region', { name: 'Lesson' }).waitFor();
 });
 
-visit('the address of a former page leads to its topic', {}, async (page) => {
-  await page.goto(`${home}ci.html#github`, { waitUntil: 'commit' });
-  await page.waitForURL(`${home}libraries.html#test-each-pull-request`);
-  await page.waitForSelector('h2:target');
+visit('the address of a former page or heading leads to its topic', {}, async (page) => {
+  for (const [former, present] of [
+    ['files.html', 'storage.html#real-storage'],
+    ['libraries.html#known-bugs', 'ci.html#known-bugs'],
+    ['index.html#try-it', 'index.html#install'],
+  ]) {
+    await page.goto(home + former, { waitUntil: 'commit' });
+    await page.waitForURL(home + present);
+    await page.waitForSelector('h2:target');
+  }
+});
+
+// Returns true if the site has this address, or redirects it to one that it has.
+function isOnSite(address) {
+  const [name, anchor] = address.split('#');
+  const file = join(root, 'build/site', name);
+  if (!existsSync(file)) return false;
+  const html = readFileSync(file, 'utf8');
+  const redirect = new RegExp(anchor ? `"#${anchor}": "(.*?)"` : 'content="0; url=(.*?)"').exec(html);
+  if (redirect) return isOnSite(redirect[1]);
+  return !anchor || html.includes(` id="${anchor}"`);
+}
+
+test('every address of a released site still works', () => {
+  const lines = readFileSync(join(root, 'tests/stored/site_addresses.txt'), 'utf8').match(/^[^#\n].*/gm);
+  const addresses = lines.map((line) => line.split(' ')).flatMap(([name, ...anchors]) =>
+    [`${name}.html`, ...anchors.map((anchor) => `${name}.html#${anchor}`)]);
+  assert.deepEqual(addresses.filter((address) => !isOnSite(address)), []);
 });
 
 visit('the home keeps its own anchors, and passes on the links to the page', {}, async (page) => {
