@@ -10,7 +10,8 @@
 // - Without threads, no call may block. Take the time from Host::now(), and random numbers from
 //   Start::seed, or runs won't repeat. Set Status::next_tick to get on_tick().
 // - With THREADS in whitewater_add_adapter(), the constructor and each handler have a thread, and
-//   may block. Handlers may overlap, so they need locks. The usual clocks are simulated.
+//   may block. Handlers may overlap, so they need locks. The usual clocks are simulated. Each
+//   server has its own 127.0.0.1 and its own ports, and what it prints goes to the trace.
 //
 // This server never leads. Yours calls your library in each function:
 //

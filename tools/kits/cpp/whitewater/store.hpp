@@ -7,6 +7,9 @@
 //     host.store().recover([&] { return ww::Save{store.term(), store.vote(), 1, entries}; });
 //
 //     host.store().persist({term, vote}, [&] { return store.save_vote(term, vote).ok(); });
+//
+// If your library has no interface for its store, wrap the store's functions with the linker.
+// Whitewater knows records only by their syncs, so one that takes two syncs looks like two records.
 #pragma once
 
 #include <optional>

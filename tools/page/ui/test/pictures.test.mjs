@@ -87,7 +87,10 @@ for (const view of ['investigate', 'watch'])
   test(`the manual's screenshot of ${view} is current`, async () => {
     const html = pageOfText('stale', /```scenario\n(.*?)```/s.exec(guide)[1]);
     const { page, close } = await open(chrome, html, { width: 1280, height: 760 });
-    if (view === 'watch') await page.keyboard.press('Z');
+    if (view === 'watch') {
+      await page.keyboard.press('z');
+      await page.waitForSelector('#watch');
+    }
     await page.waitForSelector('.reasons[aria-busy]', { state: 'detached' });
     await settled(page);
     const seen = await asWebp(await page.screenshot({ animations: 'disabled' }), 1);

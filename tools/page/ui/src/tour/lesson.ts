@@ -1,5 +1,5 @@
 // Reads the notes of a lesson, which are the comments of a scenario that start with `#>`.
-// tools/docs/language.md describes them.
+// tools/docs/teaching.md describes them.
 import { Mistakes } from '../live/session_run.js';
 
 // A line `#> key: value`, and the indented lines below it.
