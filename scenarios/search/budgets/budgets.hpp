@@ -32,18 +32,19 @@ struct Budget {
 
 // In the order of Waste. A cluster is healthy if it has had no fault for three election timeouts.
 inline constexpr std::array budgets = {
-    Budget{"early_elections", 1, "elections began before the election timeout had passed"},
-    Budget{"disruptions", 1, "vote requests disturbed a server that had a leader and CheckQuorum"},
+    Budget{"early_elections", 1, "elections started before the election timeout had elapsed"},
+    Budget{"disruptions", 1,
+           "vote requests disrupted a server that had a leader and used CheckQuorum"},
     Budget{"lost_leaders", 1, "leaders stepped down although the cluster was healthy"},
     Budget{"stale_leaders", 1,
-           "leaders with CheckQuorum went on for three election timeouts without a quorum"},
+           "leaders with CheckQuorum kept leading for three election timeouts without a quorum"},
     Budget{"traffic", 10,
-           "messages of a healthy cluster exceeded one round per heartbeat and two per request"},
+           "messages in a healthy cluster exceeded one round per heartbeat and two per request"},
     Budget{"repeated_entries", 2,
-           "retransmissions repeated half of what the follower had committed"},
+           "retransmissions resent half of what the follower had already committed"},
     Budget{"disk_writes", 5, "writes and syncs changed nothing"},
     Budget{"slow_writes", 1,
-           "commands took a healthy leader longer than a round trip and two syncs"},
+           "commands took a healthy leader longer than one round trip and two syncs"},
     Budget{"slow_reads", 1, "reads took a healthy leader longer than two round trips and syncs"},
 };
 
