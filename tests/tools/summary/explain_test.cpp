@@ -7,6 +7,7 @@
 #include "scenarios/failure/common_name.hpp"
 #include "tests/tools/support.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools::explain_test {
 namespace {
@@ -92,6 +93,34 @@ TEST(Explain, BeginsWithTheTermInAnySpelling) {
         EXPECT_TRUE(out.starts_with(fmt::format("{}: a term\n", term))) << typed << ": " << out;
     }
     EXPECT_TRUE(is_explained("adapter", "a check"));
+}
+
+// An adapter's option or a scenario keyword of the same name doesn't count as a definition.
+TEST(Explain, DefinesTheTechnicalTermsOfTheOutput) {
+    const char* const words =
+        "refused,timeout,closing,closing1.1,lease,term,commit index,match index,quorum,"
+        "ReadIndex,pre-vote,check-quorum,joint consensus,snapshot,compaction,no-op,"
+        "session,heartbeat,leader election,log replication,membership change,"
+        "leadership transfer,AppendEntries,durable,fsync,torn write,corruption,"
+        "administrator,deterministic simulation,fault injection,fuzzing,"
+        "property-based testing,invariant,safety,safety property,liveness,severity,"
+        "pre-existing,inconclusive,sans-I/O,quorum-loss recovery,end-to-end test,template,"
+        "replay page,base";
+    for (const std::string& word : split_at_each(words, ',')) {
+        const std::vector<GlossaryEntry> entries = entries_for(word);
+        EXPECT_TRUE(!entries.empty() && entries.front().kind == "a term") << word;
+    }
+}
+
+TEST(Explain, FindsATermByItsAlias) {
+    const std::pair<const char*, const char*> cases[] = {
+        {"gravity", "severity"},
+        {"rule", "invariant"},
+        {"old", "pre-existing"},
+        {"unattributed", "inconclusive"},
+        {"forced cluster", "quorum-loss recovery"}};
+    for (const auto& [alias, term] : cases)
+        EXPECT_EQ(entries_for(alias).at(0).meaning, entries_for(term).at(0).meaning) << alias;
 }
 
 // A cell with a stray | or without backticks would lose a word or its text.

@@ -69,7 +69,7 @@ std::string what_to_do(std::string_view id) {
 }
 
 std::string gravity_text(raft::Gravity gravity) {
-    static const auto gravities = table_in(page_of_terms(), "|Gravity|Meaning|");
+    static const auto gravities = table_in(page_of_terms(), "|Severity|Meaning|");
     return fmt::format("{}: {}.", name_of(gravity), text_about(name_of(gravity), gravities));
 }
 
@@ -78,15 +78,15 @@ std::string gravity_text(raft::Gravity gravity) {
 GlossaryEntry entry_of_check(raft::Check check) {
     const raft::CheckRow& row = check_row(check);
     const std::string name(row.name);
-    GlossaryEntry entry{name, is_property(check) ? "a property of Raft" : "a rule of Raft"};
+    GlossaryEntry entry{name, is_property(check) ? "a safety property" : "an invariant"};
     if (!row.section.empty()) entry.kind += fmt::format(" ({} of the dissertation)", row.section);
     entry.meaning = fmt::format("{}. What must hold: {}.", row.title, row.meaning);
-    entry.importance = "At worst, its gravity is " + gravity_text(row.gravity);
+    entry.importance = "Its highest severity is " + gravity_text(row.gravity);
     for (std::size_t i = 0; i < raft::check_count; ++i)
         if (const auto harm = static_cast<raft::Check>(i); row.leads_to.contains(harm))
-            entry.importance +=
-                fmt::format(" It can break {}: {}.", name_of(harm), check_row(harm).meaning);
-    if (row.leads_to.has_liveness()) entry.importance += " It can stop the cluster.";
+            entry.importance += fmt::format(" It can lead to a violation of {} ({}).",
+                                            name_of(harm), check_row(harm).meaning);
+    if (row.leads_to.has_liveness()) entry.importance += " It can stall the cluster.";
     entry.remedy = what_to_do(name);
     entry.check = name;
     return entry;
@@ -96,9 +96,9 @@ GlossaryEntry entry_of_check(raft::Check check) {
 std::string importance_of(const std::string& id) {
     const raft::JudgeRow* row = raft::row_for(id, {});
     if (row != nullptr && row->ruling == raft::Ruling::blameless)
-        return fmt::format("It says nothing against the Raft, because {}.", row->reason);
+        return fmt::format("This isn't a bug in the Raft, because {}.", row->reason);
     if (row != nullptr)
-        return fmt::format("{} Its gravity is {}", as_sentence(row->reason),
+        return fmt::format("{} Its severity is {}", as_sentence(row->reason),
                            gravity_text(raft::Gravity::advice));
     static const auto importances = table_in(page_of_ids(), "|Check|Why it matters|");
     return text_about(raft::check_in(id), importances);
@@ -109,7 +109,7 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
     const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
     if (!check || id.ends_with(".undecided")) return entry;
     const GlossaryEntry whole = entry_of_check(*check);
-    entry.kind = "breaks " + whole.kind;
+    entry.kind = "a violation of " + whole.kind;
     entry.meaning += fmt::format(" What must hold: {}.", check_row(*check).meaning);
     entry.importance = whole.importance;
     entry.check = whole.check;
@@ -120,16 +120,17 @@ GlossaryEntry entry_of_finding(const std::string& id, std::string_view meaning) 
 // the table in page_of_ids(), and the budgets.
 Glossary entries_of_findings() {
     Glossary entries;
+    const auto meanings = table_in(page_of_ids(), "|ID|Meaning|");
     for (const auto& [id, text] : raft::described_ids())
-        entries.push_back(entry_of_finding(id, text));
-    for (const MarkdownRow& row : table_in(page_of_ids(), "|ID|Meaning|"))
+        if (text_about(id, meanings).empty()) entries.push_back(entry_of_finding(id, text));
+    for (const MarkdownRow& row : meanings)
         for (const std::string& id : row.words)
             entries.push_back(entry_of_finding(id, row.cells[1]));
     for (const scenarios::Budget& budget : scenarios::all_budgets())
         entries.push_back(entry_of_finding(
             fmt::format("budget.{}", budget.name),
-            fmt::format("too many {}. The budget is {}% of the cases in a search, plus the "
-                        "tolerance that 'whitewater explain budget' describes",
+            fmt::format("too many {}. The budget is {}% of the cases in a search, plus a "
+                        "tolerance (see 'whitewater explain budget')",
                         budget.what, budget.percent)));
     return entries;
 }
@@ -141,8 +142,7 @@ void add_check_entries(Glossary& entries) {
     for (const GlossaryEntry& finding : entries)
         by_check[std::string(raft::check_in(finding.word))].push_back(finding);
     for (const auto& [name, findings] : by_check) {
-        GlossaryEntry entry{name, "a check",
-                            "It reports the findings below, and each has its own explanation.",
+        GlossaryEntry entry{name, "a check", "It reports the IDs below. Look one up for details.",
                             importance_of(name), what_to_do(name)};
         if (findings.size() == 1) entry.meaning = findings.front().meaning;
         if (const auto check = raft::check_named(name)) entry = entry_of_check(*check);
@@ -182,12 +182,12 @@ void add_verdicts_and_exemptions(Glossary& entries) {
         entries.push_back(
             {cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
     }
-    const std::string usual = "Usually nothing. --verbose counts these runs, and names the first.";
+    const std::string usual = "Usually nothing. --verbose counts these runs and names the first.";
     for (const auto& [ids, cells] : table_in(page_of_ids(), "|Exemption|When|Then|What to do|"))
         for (const std::string& id : ids)
             entries.push_back({id, "an exemption",
                                fmt::format("If {}, then {}.", cells[1], cells[2]),
-                               "It is no failure, but such a run proves less than others.",
+                               "This isn't a failure, but the run proves less than usual.",
                                cells[3].empty() ? usual : cells[3]});
 }
 
@@ -220,7 +220,7 @@ void add_adapter_entries(Glossary& entries) {
         for (const auto& [options, cells] : table_in(readme, "|Option|Default|Others|Meaning|"))
             for (const std::string& option : options)
                 entries.push_back({option, "an option of " + name,
-                                   fmt::format("{} The values are {} (the default), {}.", cells[3],
+                                   fmt::format("{} Values: {} (the default), {}.", cells[3],
                                                cells[1], cells[2])});
     }
 }

@@ -115,7 +115,7 @@ std::vector<GlossaryEntry> entries_of_topics_and_recipes() {
     for (const InstalledScenario& recipe : installed_scenarios("@recipes")) {
         list += fmt::format("  {}\n      {}\n", recipe.name, recipe.comment);
         const std::string page = fmt::format(
-            "{0}: a recipe\n\n{1}\n\n  {2}\n\nTo start from a copy\n"
+            "{0}: a recipe\n\n{1}\n\n  {2}\n\nTo copy it\n"
             "  whitewater format @recipes/{0} > my.scenario\n",
             recipe.name, recipe.comment, fmt::join(recipe.lines, "\n  "));
         entries.push_back({.word = recipe.name, .kind = "a recipe", .page = page});
@@ -130,7 +130,7 @@ std::vector<GlossaryEntry> entries_of_planted_bugs() {
     std::vector<GlossaryEntry> entries;
     for (const InstalledScenario& bug : installed_scenarios("@bugs")) {
         const std::string remedy = fmt::format(
-            "The setup line 'mutation {0}' plants it in Whitewater's own Raft. To see it fail:\n"
+            "The setup line 'mutation {0}' enables it in Whitewater's own Raft. To see it fail:\n"
             "  whitewater run @bugs/{0} --explain",
             bug.name);
         entries.push_back({bug.name, "a planted bug", bug.comment, "", remedy});
