@@ -71,8 +71,8 @@ test('the museum can be filtered, and a link still reaches a bug that was left o
   const shown = (selector) => page.locator(`${selector}:visible`).allTextContents();
   const titles = await shown('.s-exhibit h3');
   await page.getByLabel('Filter the bugs').fill(' FSYNC_errors  failed ');
-  assert.deepEqual(await shown('.s-room :is(h2, h3)'), ['Disks', 'Go on after a failed sync']);
-  assert.deepEqual(await shown('.s-contents :is(p, a)'), ['Disks', 'Go on after a failed sync']);
+  assert.deepEqual(await shown('.s-room :is(h2, h3)'), ['Persistence', 'Go on after a failed sync']);
+  assert.deepEqual(await shown('.s-contents :is(p, a)'), ['Persistence', 'Go on after a failed sync']);
   assert.deepEqual(await shown('.s-filter p'), [`1 of ${titles.length} bugs`]);
   await page.getByLabel('Seen in another Raft').check();
   assert.deepEqual(await shown('.s-filter p'), ['No bug matches. Try fewer words.']);

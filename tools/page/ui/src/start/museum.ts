@@ -91,7 +91,7 @@ export class Museum {
         h('summary', {}, h('h3', {}, bug.title)),
         h('div', { class: 's-exhibit-body' },
           h('dl', {},
-            h('dt', {}, 'The rule'), h('dd', {}, bug.rule),
+            h('dt', {}, 'Correct behavior'), h('dd', {}, bug.rule),
             h('dt', {}, 'The problem'), h('dd', {}, bug.text),
             h('dt', {}, 'Watch for'), h('dd', {}, bug.watchFor),
             h('dt', {}, 'In our run'), h('dd', { class: 's-consequence' }, bug.consequence),

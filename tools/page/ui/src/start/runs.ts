@@ -60,7 +60,7 @@ export const busy = runOf('demos/busy', {
 
 export const runs: StartRun[] = [
   runOf('demos/first_election', {
-    title: 'First election', text: 'No server leads yet. The first timeout starts an election.',
+    title: 'First election', text: 'There is no leader until an election timeout fires.',
     time: 262_000,
   }),
   runOf('demos/the_leader_crashes', {
@@ -72,7 +72,7 @@ export const runs: StartRun[] = [
     text: 'Two servers believe they lead, but only one can commit.', time: 953_000,
   }),
   runOf('demos/figure_8', {
-    title: 'Figure 8', text: 'Three of five servers have an entry, but it isn’t safe yet.',
+    title: 'Figure 8', text: 'A majority has an entry, but it isn’t committed yet.',
     time: 1_350_000,
   }),
   runOf('demos/power_failure', {
@@ -88,15 +88,15 @@ export const runs: StartRun[] = [
     time: 1_290_000,
   }),
   runOf('demos/one_way_link', {
-    title: 'One-way link', text: 'One server hears nobody and keeps asking for votes.',
+    title: 'One-way link', text: 'One server receives nothing and keeps requesting votes.',
     time: 1_092_000,
   }),
   runOf('demos/new_members', {
-    title: 'New members', text: 'Two servers replace two others. For a while, both groups vote.',
+    title: 'Membership change', text: 'Joint consensus replaces two servers.',
     time: 600_000,
   }),
   runOf('demos/snapshot', {
-    title: 'Snapshot', text: 'A server needs entries that are gone, so it gets a snapshot.',
+    title: 'Snapshot', text: 'A follower needs compacted entries, so it gets a snapshot.',
     time: 761_000,
   }),
   runWith('vote_before_persist', 'Two leaders in one term',

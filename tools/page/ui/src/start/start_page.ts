@@ -12,9 +12,10 @@ export interface StartHost extends PictureHost {
   toggleTheme(): void;
 }
 
+const tagline = 'Deterministic simulation testing for Raft';
 const commands = [
-  ['In the folder of your Raft:', 'whitewater init\nwhitewater test'],
-  ['Or with a library that it already knows:', 'whitewater explore --swarm --raft @etcd'],
+  ['In your Raft’s repository:', 'whitewater init\nwhitewater test'],
+  ['Or fuzz a library with a bundled adapter:', 'whitewater explore --swarm --raft @etcd'],
 ];
 
 export class StartPage {
@@ -35,7 +36,7 @@ export class StartPage {
     this.page ??= this.build();
     this.box.replaceChildren(this.page);
     this.box.hidden = false;
-    document.title = 'Whitewater';
+    document.title = `Whitewater · ${tagline}`;
   }
 
   private build(): HTMLElement {
@@ -72,10 +73,10 @@ export class StartPage {
   private introduction(): HTMLElement {
     return h('div', { class: 's-intro' },
       h('div', { class: 's-words' },
-        h('h1', {}, 'Whitewater tests your Raft.'),
-        h('p', {}, 'Through an adapter, it runs your code on simulated machines, disks, and ' +
-          'networks, breaks them, and checks every step. A failure repeats from its seed, and ' +
-          'is explained. New to Raft? ', h('a', { href: '#tour' }, 'Take the tour'),
+        h('h1', {}, tagline),
+        h('p', {}, 'Whitewater fuzzes your Raft on a simulated network, disks, and clocks. It ' +
+          'injects faults, and checks safety, linearizability, and liveness. Failures are shrunk ' +
+          'and reproduce from a seed. New to Raft? ', h('a', { href: '#tour' }, 'Take the tour'),
         ', or ', h('a', { href: `#run=${sandbox.id}` }, 'break a cluster yourself'), '.'),
         h('pre', {}, ...commands.flatMap(([comment, lines]) =>
           [h('span', { class: 's-quiet' }, `# ${comment}\n`), `${lines}\n`]))),
@@ -84,11 +85,10 @@ export class StartPage {
 
   private runs(): HTMLElement {
     return h('div', {},
-      band('Five servers keep one log. Try to make them disagree.',
+      band('Five servers replicate one log. Try to make them disagree.',
         [`#run=${sandbox.id}`, 'Open the sandbox'],
-        h('p', {}, 'Whitewater’s own Raft runs here in your browser. Crash servers, partition ' +
-          'the network, or add a bug. Each of these becomes a line of a scenario that you can ' +
-          'save and share. You can also start with one of the runs below.')),
+        h('p', {}, 'Whitewater’s own Raft runs in your browser. Crash servers, partition the ' +
+          'network, or add a bug, and save the result as a scenario. Or start from a run below.')),
       this.problem,
       h('ul', { class: 's-cards' }, ...runs.map((run) => h('li', {}, this.card(run)))));
   }
@@ -137,10 +137,10 @@ function band(title: string, [href, action]: string[], ...text: HTMLElement[]): 
 
 function libraryBug(): HTMLElement {
   return band(libraryRun.name, [`#run=${libraryRun.id}`, 'See how it happens'],
-    h('p', {}, 'VerifyLeader counts the reply of a server that has no vote. So a leader that has ' +
-      'been replaced returns an old value, if a partition leaves it with that server.'),
-    h('p', {}, 'This is a recording of the library itself. We saw the bug in its source and ' +
-      'wrote a scenario for it. We haven’t reported it to the maintainers.'));
+    h('p', {}, 'VerifyLeader counts a non-voter’s reply toward its quorum. If a partition leaves ' +
+      'a deposed leader connected to that non-voter, it serves a stale read.'),
+    h('p', {}, 'This is a recording of the real library. We found the bug by reading its ' +
+      'source, and haven’t reported it.'));
 }
 
 function tour(): HTMLElement {
