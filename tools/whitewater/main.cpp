@@ -1,5 +1,6 @@
 // The entry point: runs the subcommand that the first word names.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -9,6 +10,7 @@
 #include <exception>
 #include <filesystem>
 #include <new>
+#include <span>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -30,78 +32,79 @@ enum class WithoutReader : std::uint8_t {
 
 struct Subcommand {
     std::string_view name;
-    std::string_view purpose;
-    int (*run)(const Words&);  // null: whitewater-server has it
+    std::string_view purpose{};
+    int (*run)(const Words&) = nullptr;  // null: whitewater-server has it
     WithoutReader without_reader = WithoutReader::ends;
 };
 
-// The help sets the first six apart, because a new user needs no others.
-constexpr std::size_t first_commands = 6;
+// The help sets these apart, because a new user needs no others.
+constexpr std::size_t first_commands = 8;
 
 constexpr std::array subcommands = {
-    Subcommand{"init", "set up the project in this folder, with an example adapter if needed",
-               init_command},
-    Subcommand{"test", "test the project's Raft, and fail only for what is new", test_command,
+    Subcommand{"run", "run scenarios and check safety, liveness, and linearizability", run_command,
                WithoutReader::goes_on},
-    Subcommand{"keep", "save a failure as a regression test, or as a known bug", keep_command,
+    Subcommand{"replay", "reproduce a seed or a saved failure against the current code",
+               replay_command, WithoutReader::goes_on},
+    Subcommand{"view", "write a replay page for a scenario, a trace, or a failure", view_command},
+    Subcommand{"test", "test your project's Raft, and fail only on new failures", test_command,
                WithoutReader::goes_on},
-    Subcommand{"run", "run scenarios and check the results", run_command, WithoutReader::goes_on},
-    Subcommand{"replay", "repeat a seed or a saved failure with today's code", replay_command,
+    Subcommand{"init", "set up a project, with an adapter skeleton if needed", init_command},
+    Subcommand{"keep", "save a failure as a regression test or a known bug", keep_command,
                WithoutReader::goes_on},
-    Subcommand{"view", "write a web page that replays a scenario, a trace, or a failure",
-               view_command},
-    Subcommand{"explain", "say what a word of the output means, and what to do", explain_command},
-    Subcommand{"explore", "search random scenarios for failures, also without a project",
-               explore_command, WithoutReader::goes_on},
-    Subcommand{"merge", "print one report for a search that ran on several machines", merge_command,
+    Subcommand{"explore", "fuzz a Raft with many seeds or random scenarios", explore_command,
                WithoutReader::goes_on},
-    Subcommand{"shrink", "find the shortest scenario that fails in the same way", shrink_command,
+    Subcommand{"explain", "look up a term, a failure ID, or the scenario syntax", explain_command},
+    Subcommand{"shrink", "minimize a failure to the shortest scenario that reproduces it",
+               shrink_command, WithoutReader::goes_on},
+    Subcommand{"merge", "combine the shards of a search into one report", merge_command,
                WithoutReader::goes_on},
-    Subcommand{"show", "print a trace as text: one event per line, one column per node",
-               show_command},
+    Subcommand{"show", "print a trace as text, with one column per node", show_command},
     Subcommand{"trace", "convert a trace for ShiViz, Perfetto, Mermaid, jq, or other checkers",
                trace_command},
     Subcommand{"diff", "show where two traces diverge, and the consequences", diff_command,
                WithoutReader::goes_on},
-    Subcommand{"check", "check a trace, or a recorded history of any store", check_command,
+    Subcommand{"check", "check a trace, a recorded client history, or server logs", check_command,
                WithoutReader::goes_on},
-    Subcommand{"list", "list the scenarios that are installed with Whitewater", list_command},
+    Subcommand{"list", "list the built-in scenarios or the bundled adapters", list_command},
     Subcommand{"format", "print scenario files in canonical form", format_command},
-    Subcommand{"cluster", "start, stop, kill, or partition real servers on this machine", nullptr},
-    Subcommand{"serve", "run one real server, which speaks etcd's API", nullptr},
-    Subcommand{"put", "write a key of a real cluster", nullptr},
-    Subcommand{"get", "read keys of a real cluster", nullptr},
-    Subcommand{"delete", "delete keys of a real cluster", nullptr},
-    Subcommand{"bench", "measure the throughput and latency of a real cluster", nullptr},
+    Subcommand{"cluster"},
+    Subcommand{"serve"},
+    Subcommand{"put"},
+    Subcommand{"get"},
+    Subcommand{"delete"},
+    Subcommand{"bench"},
 };
 
+// Returns the part of the help that -h and --help share.
+std::string opening() {
+    std::string text =
+        "Whitewater: deterministic simulation testing for Raft. It runs a cluster in\n"
+        "simulated time, with fault injection, and reproduces any failure from its seed.\n\n"
+        "usage: whitewater COMMAND [OPTION]... FILE...\n\n";
+    for (std::size_t i = 0; i < first_commands; ++i)
+        text += fmt::format("  {:<8} {}\n", subcommands[i].name, subcommands[i].purpose);
+    return text;
+}
+
+// completion.bash reads the commands from this text.
 std::string usage() {
-    std::array<std::string, 3> groups;
-    for (std::size_t i = 0; i < subcommands.size(); ++i) {
-        const Subcommand& command = subcommands[i];
-        groups[i < first_commands       ? 0
-               : command.run != nullptr ? 1
-                                        : 2] +=
-            fmt::format("  {:<8} {}\n", command.name, command.purpose);
+    std::string text = opening() + "\nOther commands:\n";
+    std::vector<std::string_view> of_server;
+    for (const Subcommand& command : std::span(subcommands).subspan(first_commands)) {
+        if (command.run == nullptr)
+            of_server.push_back(command.name);
+        else
+            text += fmt::format("  {:<8} {}\n", command.name, command.purpose);
     }
-    return "Whitewater, a deterministic simulator and test harness for Raft.\n\n"
-           "usage: whitewater COMMAND [OPTION]... FILE...\n\n" +
-           groups[0] + "\nFurther commands:\n" + groups[1] +
-           "\nFor Whitewater's real server, which no test of your Raft needs:\n" + groups[2] +
-           "\n'whitewater COMMAND --help' lists a command's options; 'whitewater --version'\n"
-           "prints the version.\n"
+    return text + fmt::format("\nReal server (etcd API): {}\n\n", fmt::join(of_server, ", ")) +
+           "Use 'whitewater COMMAND --help' for options, and --version for the version.\n"
            "Exit codes: 0 passed, 1 safety, 2 bad input, 3 not linearizable, 4 liveness,\n"
            "5 expectation, 6 nondeterministic, 7 vacuous, 8 undecided, 70 internal error,\n"
            "74 passed but the output could not be written, 130 interrupted.\n";
 }
 
 std::string short_usage() {
-    std::string text = "usage: whitewater COMMAND [OPTION]... FILE...\n\n";
-    for (std::size_t i = 0; i < first_commands; ++i)
-        text += fmt::format("  {:<8} {}\n", subcommands[i].name, subcommands[i].purpose);
-    return text +
-           "\n'whitewater explain' teaches scenarios and the words of the output.\n"
-           "'whitewater --help' lists all commands.\n";
+    return opening() + "\n'whitewater --help' lists all commands.\n";
 }
 
 int unknown(const std::string& word) {

@@ -6,7 +6,8 @@ _whitewater() {
     local program=${1/#\~/$HOME} before=${COMP_LINE:0:COMP_POINT} words
     local word=${before##*[[:space:]]}
     if ((COMP_CWORD == 1)); then
-        words="$("$program" --help 2> /dev/null | sed -n 's/^  \([a-z]\+\) .*/\1/p') --help --version"
+        words="$("$program" --help 2> /dev/null |
+            sed -n 's/^  \([a-z]\+\) .*/\1/p; s/^Real server.*://p' | tr -d ,) --help --version"
     elif [[ $word == -* ]]; then
         local command=("${COMP_WORDS[1]}")
         [[ ${COMP_WORDS[*]:1:2} == 'trace merge' ]] && command+=(merge)

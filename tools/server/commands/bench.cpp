@@ -136,19 +136,19 @@ int bench_command(const Words& words) {
     boost::program_options::options_description options("options");
     auto add = options.add_options();
     add("for", value("TIME", "10s"), "send requests for this long");
-    add("clients", value("N", "64"), "keep N requests open at all times");
-    add("connections", value("N"), "share N connections (default: one for each server)");
-    add("reads", value("P", "0%"), "make this share of the requests linearizable reads");
+    add("clients", value("N", "64"), "keep N requests in flight");
+    add("connections", value("N"), "share N connections (default: one per server)");
+    add("reads", value("P", "0%"), "make this fraction of the requests linearizable reads");
     add("keys", value("N", "1000"), "choose among N keys");
     add("value-size", value("SIZE", "256B"), "write values of this size");
-    add("history", value("FILE"), "write all requests and answers, for 'whitewater check'");
-    add("json", "print the figures as one line of JSON");
+    add("history", value("FILE"), "record all requests and responses, for 'whitewater check'");
+    add("json", "print the results as one line of JSON");
     add_target_options(options);
     const tools::Help help{
         "usage: whitewater bench [OPTION]...",
-        "Measures the throughput and the latency of a real cluster, ours or etcd's. Each client "
-        "sends its next request when the last one has ended. The keys begin with bench/, and stay. "
-        "Exits with 4 if no request succeeds.\n",
+        "Measures the throughput and latency of a real Whitewater or etcd cluster. Each client "
+        "sends its next request as soon as the previous one completes. The keys start with bench/ "
+        "and are not deleted afterward. Exits with 4 if no request succeeds.\n",
         false};
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;

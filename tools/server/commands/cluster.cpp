@@ -178,13 +178,13 @@ std::optional<Diagnostic> contradiction(const Parsed& parsed, const Config& conf
 const tools::Help cluster_help{
     "usage: whitewater cluster ACTION [SERVER]... [OPTION]...",
     "Controls a cluster of real servers on this machine. SERVER is a number or 'leader'.\n"
-    "  start      start all servers, or these; the first time, create the cluster\n"
-    "  stop       let all servers, or these, finish their work and end\n"
-    "  status     print the state of each; exit with 4 if none leads\n"
-    "  kill       end these with SIGKILL\n"
-    "  pause      suspend these with SIGSTOP\n"
-    "  resume     let these go on\n"
-    "  partition  separate these from the others; clients still reach all\n"
+    "  start      start all or the given servers, creating the cluster if needed\n"
+    "  stop       shut down all or the given servers gracefully\n"
+    "  status     print each server's state; exit with 4 if there is no leader\n"
+    "  kill       kill the given servers with SIGKILL\n"
+    "  pause      suspend the given servers with SIGSTOP\n"
+    "  resume     resume the given servers\n"
+    "  partition  cut the given servers off from the others, but not from clients\n"
     "  heal       end the partition\n",
     false};
 
@@ -194,9 +194,9 @@ int cluster_command(const Words& words) {
     boost::program_options::options_description options("options");
     auto add = options.add_options();
     add("dir", value("DIR", usual_folder), "keep settings, data, and logs in this folder");
-    add("nodes", value("N", "3"), "give a new cluster N servers");
-    add("port", value("P", "2379"), "let its servers take clients on the ports P, P+10, ...");
-    add("trace", "let them write journals for 'whitewater trace merge'");
+    add("nodes", value("N", "3"), "create a new cluster with N servers");
+    add("port", value("P", "2379"), "listen for clients on ports P, P+10, ... in a new cluster");
+    add("trace", "write journals for 'whitewater trace merge' in a new cluster");
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, cluster_help, parsed)) return *code;
     const std::string name = parsed.files.empty() ? "" : parsed.files.front();

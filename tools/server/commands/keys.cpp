@@ -118,7 +118,7 @@ std::optional<int> parse(const Words& words, tools::Help help, std::size_t opera
         "\nExit codes: 0 done, 1 no such key, 2 bad input, 4 not done, 8 the outcome is unknown.\n";
     help.needs_file = false;
     po::options_description options("options");
-    if (operands == 1) options.add_options()("prefix", "mean all keys that begin with KEY");
+    if (operands == 1) options.add_options()("prefix", "match all keys that start with KEY");
     add_target_options(options);
     if (const auto code = tools::parse_words(words, options, help, parsed)) return code;
     if (parsed.files.size() == operands) return std::nullopt;
@@ -145,8 +145,8 @@ Message for_keys(const Parsed& parsed) {
 
 int key_put_command(const Words& words) {
     const tools::Help help{"usage: whitewater put [OPTION]... KEY VALUE",
-                           "Writes a key of a real cluster. If VALUE is -, it comes from "
-                           "standard input. After --, words may begin with a dash."};
+                           "Writes a key to a real cluster. If VALUE is -, it is read from "
+                           "standard input. Arguments after -- may start with a dash."};
     Parsed parsed;
     if (const auto code = parse(words, help, 2, parsed)) return *code;
     etcd::PutRequest request;
@@ -163,8 +163,8 @@ int key_put_command(const Words& words) {
 int key_get_command(const Words& words) {
     const tools::Help help{
         "usage: whitewater get [OPTION]... KEY",
-        "Prints the value of a key of a real cluster. The read is linearizable. With "
-        "--prefix, it prints a line for each key: the key, a tab, and the value."};
+        "Reads a key from a real cluster and prints its value. The read is linearizable. With "
+        "--prefix, it prints one line per key: the key, a tab, and the value."};
     Parsed parsed;
     if (const auto code = parse(words, help, 1, parsed)) return *code;
     etcd::RangeResponse response;
@@ -183,9 +183,8 @@ int key_get_command(const Words& words) {
 }
 
 int key_delete_command(const Words& words) {
-    const tools::Help help{
-        "usage: whitewater delete [OPTION]... KEY",
-        "Deletes a key of a real cluster. It is no error if the key doesn't exist."};
+    const tools::Help help{"usage: whitewater delete [OPTION]... KEY",
+                           "Deletes a key from a real cluster. A missing key is not an error."};
     Parsed parsed;
     if (const auto code = parse(words, help, 1, parsed)) return *code;
     etcd::DeleteRangeResponse response;

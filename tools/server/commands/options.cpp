@@ -94,13 +94,14 @@ void add_target_options(po::options_description& options) {
     po::options_description where("the cluster");
     auto add = where.add_options();
     add("config", value("FILE", fmt::format("{}/cluster.yaml", usual_folder)),
-        "use the servers of this file; if the default is missing, put, get, and delete try "
-        "127.0.0.1:2379");
-    add("endpoints", value("A,B,..."), "use these addresses instead; they may be those of etcd");
-    add("timeout", value("TIME", "5s"), "give up a request after this time");
-    add("cacert", value("FILE"), "use TLS, and trust this authority");
-    add("cert", value("FILE"), "show this certificate to the servers");
-    add("key", value("FILE"), "use this key for it");
+        "connect to the servers in this file; if the default file is missing, put, get, and delete "
+        "try 127.0.0.1:2379");
+    add("endpoints", value("A,B,..."),
+        "connect to these addresses instead, which may be etcd servers");
+    add("timeout", value("TIME", "5s"), "time out a request after this long");
+    add("cacert", value("FILE"), "use TLS, and trust this certificate authority");
+    add("cert", value("FILE"), "present this client certificate");
+    add("key", value("FILE"), "use this private key for the client certificate");
     options.add(where);
 }
 

@@ -66,16 +66,17 @@ int serve_command(const Words& words) {
     boost::program_options::options_description options("options");
     auto add = options.add_options();
     add("config", value("FILE", "cluster.yaml"), "read the cluster's settings from this file");
-    add("node", value("N"), "run this one of its servers");
+    add("node", value("N"), "run the server with this number");
     add("partition-file", value("FILE"),
-        "for tests: cut the servers that this file names off from the others; read it again after "
-        "each SIGUSR1");
+        "partition the servers listed in this file from the others, for testing; SIGUSR1 reloads "
+        "the file");
     const tools::Help help{
         "usage: whitewater serve [--config FILE] --node N",
-        "Runs one server of a real cluster, and logs to standard error. After SIGTERM or Ctrl-C, "
-        "it hands over if it leads, and finishes its requests. tools/server/README.md describes "
-        "the settings.\nExit codes: 0 stopped, 2 wrong settings, or damaged or outdated data, 4 a "
-        "port or the disk can't be used.\n",
+        "Runs one server of a real cluster, and logs to standard error. On SIGTERM or Ctrl-C, it "
+        "transfers leadership if it is the leader, and finishes the requests in flight. "
+        "tools/server/README.md describes the settings.\n"
+        "Exit codes: 0 stopped, 2 invalid settings, or corrupt or outdated data, 4 a port or the "
+        "disk can't be used.\n",
         false};
     Parsed parsed;
     if (const auto code = tools::parse_words(words, options, help, parsed)) return *code;

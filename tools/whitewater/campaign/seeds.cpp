@@ -14,7 +14,7 @@ using scenarios::read_count;
 
 void add_seed_options(po::options_description& options) {
     options.add_options()("seed", text_value("N"), "run with this seed (default: the scenario's)")(
-        "seeds", text_value("A..B"), "run with every seed in this range: 1..1000");
+        "seeds", text_value("A..B"), "run every seed in this range, such as 1..1000");
 }
 
 std::optional<Seeds> seeds_given(const po::variables_map& given, std::vector<Diagnostic>& errors) {

@@ -163,35 +163,35 @@ std::optional<Diagnostic> VerdictOptions::add_settings(const std::vector<std::st
 // Declares the options that `run`, `explore`, and the other commands that simulate have in common.
 void add_simulation_options(po::options_description& options) {
     options.add_options()("jobs,j", text_value("N"),
-                          "run up to N seeds at the same time (default: the number of cores)")(
+                          "run up to N seeds in parallel (default: the number of cores)")(
         "set", po::value<std::vector<std::string>>()->composing()->value_name("SETTING"),
-        "override a setting of the scenario: nodes=7 or 'network loss=5%'; inert=FAULT turns off "
-        "a kind of fault")(
+        "override a scenario setting, as in nodes=7 or 'network loss=5%'; inert=FAULT disables one "
+        "kind of fault")(
         "max-events", text_value("N"),
-        "end a run as undecided after N events (default: 100000000, which take a few minutes)")(
+        "stop a run as undecided after N events (default: 100000000, which takes a few minutes)")(
         "raft", text_value("RAFT"),
-        "test another Raft instead of ours: a library such as @etcd (see 'whitewater list "
-        "--rafts'), a copy of its adapter's folder, or a shared object for whitewater.h")(
-        "raft-version", text_value("VERSION"),
-        "test this version of the library, from its language's registry")(
-        "raft-source", text_value("DIR"), "test the library as it is in this checkout")(
+        "test this Raft instead of Whitewater's own; name a bundled adapter such as @etcd (see "
+        "'whitewater list --rafts'), an adapter's folder, or a shared object that implements "
+        "whitewater.h")("raft-version", text_value("VERSION"),
+                        "test this version of the library, fetched from its package registry")(
+        "raft-source", text_value("DIR"), "test the library's source code in this folder")(
         "raft-command", text_value("CMD"),
-        "test the Raft of a program that speaks the protocol of tools/docs/formats.md on its "
-        "standard input and output")(
+        "test the Raft in this program, which must speak the pipe protocol (tools/docs/formats.md) "
+        "on standard input and output")(
         "raft-option", po::value<std::vector<std::string>>()->composing()->value_name("NAME=VALUE"),
-        "set an option that this Raft's adapter declares")(
+        "set an option of the adapter")(
         "upgrade-from", text_value("OLD"),
         "test a rolling upgrade from this version: a git revision, a folder, a built adapter, or a "
-        "release of the library")(
-        "saves-first",
-        "let the saves of each call take effect before its other actions; only for an adapter that "
-        "reports them in the wrong order, because it hides bugs")(
+        "release of the library")("saves-first",
+                                  "apply each call's saves before its other actions; this hides "
+                                  "bugs, so use it only if the adapter reports them out of order")(
         "beyond-needs",
-        "also do what this Raft doesn't promise to survive, such as reordering messages")(
+        "also inject faults outside this Raft's fault model, such as reordered messages")(
         "known", po::value<std::vector<std::string>>()->composing()->value_name("SIGNATURE"),
-        "ignore the failure with this ID, or all of this check, and whatever follows from it")(
-        "strict", "also fail if the store broke real-time order without any client noticing")(
-        "fail-idle", "call a run vacuous if a fault such as a partition or a pause met nothing");
+        "suppress failures with this ID or from this check, along with their consequences")(
+        "strict", "also fail if the store violated real-time order without any client noticing")(
+        "fail-idle",
+        "fail a run as vacuous if a fault, such as a partition or a pause, had no effect");
     add_fail_on_option(options);
 }
 

@@ -29,26 +29,26 @@ namespace {
 po::options_description check_options() {
     po::options_description options("options");
     const std::string model =
-        fmt::format("check a history against this model: {} (default: by content)", model_names());
+        fmt::format("check a history against this model: {} (default: autodetect)", model_names());
     auto add = options.add_options();
     add("explain", "explain step by step how a violation in a trace happened");
     add("model", text_value("MODEL"), model.c_str());
     add("format", text_value("FORMAT"),
         "read histories in this format: jsonl, edn, json, porcupine, etcd, or etcd-report "
-        "(default: by content)");
+        "(default: autodetect)");
     add("init", text_value("VALUE"),
-        "the value that every key, register, or object holds at first (default: none)");
-    add("exact", "take 7, \"7\", 7.0, and 07 for different values or keys of a history");
-    add("together", "judge all histories as one, such as one file for each client");
+        "assume this initial value for every key, register, or object (default: none)");
+    add("exact", "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history");
+    add("together", "check all files as one history, for example if each client wrote its own");
     add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
         "node=server_id,leader=elected or get=0,put=1 (repeatable)");
     add("ignore", po::value<std::vector<std::string>>()->value_name("NAME"),
-        "decide although this field, process, or event was ignored (repeatable)");
+        "ignore this field, process, or event, and still give a verdict (repeatable)");
     add("budget", text_value("TIME"),
-        "give up on a history after about this much processor time (default: 10s)");
+        "give up on a history after about this much CPU time (default: 10s)");
     add("json", "print one line of JSON per file on standard output");
-    add("html", text_value("FILE"), "write a web page with the timeline (one history only)");
+    add("html", text_value("FILE"), "write the timeline as a web page (one history only)");
     add("order", text_value("FILE"),
         "write the linearization, one operation per line (one history only); if there is none, "
         "delete the file so that no stale one is left");
@@ -156,11 +156,12 @@ int check_command(const std::vector<std::string>& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater check [OPTION]... FILE...",
-        "Checks traces written by 'whitewater run --trace' for safety and linearizability, "
-        "recorded histories of any store for linearizability, and logs of any Raft for safety. "
-        "A FILE may be packed with gzip, a folder, or - for standard input. "
-        "Nothing is run again. If a file cannot be read, none is checked. The exit code is that "
-        "of the worst verdict.\ntools/docs/formats.md describes the formats and the models.\n"};
+        "Checks recorded traces, histories, and server logs without rerunning anything. Traces "
+        "from 'whitewater run --trace' are checked for safety and linearizability, client "
+        "histories from any store for linearizability, and server logs from any Raft for safety. "
+        "FILE may be a plain or gzipped file, a folder, or - for standard input. If any file is "
+        "unreadable, nothing is checked. The exit code is that of the worst verdict.\n"
+        "tools/docs/histories.md describes the formats and the models.\n"};
     if (const auto code = parse_words(words, check_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

@@ -28,14 +28,13 @@ int diff_command(const Words& words) {
     descriptions.add_options()("quiet,q",
                                "print nothing; the exit code says whether the runs differ");
     Parsed parsed;
-    const Help help{
-        "usage: whitewater diff [OPTION]... TRACE_A TRACE_B",
-        "Compares two runs, each a trace or a failure's folder, for example with and without a "
-        "fault, or before and after a change to "
-        "the code. Prints the first difference field by field, then its consequences, then other "
-        "differences. Events are matched by what they are (which message, operation, or log "
-        "entry), not by their numbers.\n"
-        "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
+    const Help help{"usage: whitewater diff [OPTION]... TRACE_A TRACE_B",
+                    "Shows where two runs diverge, for example with and without a fault, or before "
+                    "and after a code change. Each run is a trace or a failure folder. The output "
+                    "gives the first difference field by field, then its consequences, then any "
+                    "unrelated differences. Events are matched by identity (the same message, "
+                    "operation, or log entry), not by event number.\n"
+                    "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input.\n"};
     if (const auto code = parse_words(words, descriptions, help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

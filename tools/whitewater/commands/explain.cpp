@@ -26,9 +26,9 @@ To write a scenario:
   setup         the lines that describe the cluster
   steps         what can happen; ask for one, such as 'crash', to see examples
   conditions    what 'expect' and 'await' can test
-  selectors     the ways to name servers
+  selectors     how to select servers
 
-To read the output:
+To understand the output:
   scenario, seed, fault, check, failure, shrink, adapter, known
   kind of failure, roles, messages, planted bugs, exit codes
   any ID, such as linearizability.no_order
@@ -114,13 +114,13 @@ void print_topics() {
 
 int explain_command(const std::vector<std::string>& words) {
     Parsed parsed;
-    const Help help{
-        "usage: whitewater explain [WORD | --all]",
-        "Says what a word of the output means, why it matters, and what to do. WORD is "
-        "a term such as seed, a name such as 'lost write', an ID, an exit code, an adapter "
-        "such as @etcd, or one of its options. For a step such as crash, prints its syntax and "
-        "examples. Without WORD, lists topics; a pipe gets all words, as with --all.\n",
-        /*needs_file=*/false};
+    const Help help{"usage: whitewater explain [WORD | --all]",
+                    "Defines a term from Whitewater's output, and says why it matters and what to "
+                    "do. WORD can be a term such as seed, a kind of failure such as 'lost write', "
+                    "a failure ID, an exit code, an adapter such as @etcd, or an adapter's option. "
+                    "For a scenario step such as crash, it prints the syntax and examples. Without "
+                    "WORD, it lists the topics or, if the output is piped, all words.\n",
+                    /*needs_file=*/false};
     boost::program_options::options_description options("options");
     options.add_options()("all", "list all words, one per line");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;

@@ -19,24 +19,25 @@ po::options_description explore_options() {
     po::options_description options("options");
     auto add = options.add_options();
     add("swarm",
-        "draw a cluster, settings, faults, and a load for each seed; the steps and settings of a "
-        "FILE stay");
+        "generate a random cluster, settings, faults, and workload for each seed (swarm testing); "
+        "a FILE keeps its own steps and settings");
     add("seed", text_value("N"), "run only this seed");
-    add("seeds", text_value("A..B"), "run these seeds (default: from 1 on)");
+    add("seeds", text_value("A..B"), "run these seeds (default: 1 and up)");
     add("for", text_value("TIME"),
-        "stop after this much real time: 30s, 10m, 2h (default without --seeds: 60s)");
+        "stop after this much wall-clock time, such as 30s, 10m, or 2h (default without --seeds: "
+        "60s)");
     add("fail-fast", "stop after the first failure");
     add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
     add("resume", text_value("DIR"),
-        "go on with the search in this folder; with FILE or --swarm, start it there if "
-        "necessary");
-    add("shard", text_value("I/N"), "run only every N-th seed, beginning with the I-th");
-    add("planned-failure", "add one run that fails, to prove that failures reach you");
+        "resume the search in this folder; with FILE or --swarm, start one there if none exists");
+    add("shard", text_value("I/N"), "run shard I of N: every Nth seed, starting with the Ith");
+    add("planned-failure",
+        "add one run that fails on purpose, to verify that your CI reports failures");
     add("no-shrink", "save failures without shrinking them");
     add("coverage",
-        "count the situations that the runs reach; for an adapter that Whitewater builds, also "
+        "count the distinct situations that the runs reach; if Whitewater builds the adapter, also "
         "list the functions that never ran");
-    add("print", "only print the scenario of the first run");
+    add("print", "print the first run's scenario and exit");
     add_digest_options(options);
     add_project_option(options);
     add_simulation_options(options);
@@ -133,9 +134,9 @@ int explore_command(const Words& words) {
     const Help help{
         .usage = "usage: whitewater explore [OPTION]... [FILE|DIR]...",
         .about =
-            "Runs scenarios with many seeds on all cores, and groups the failures by their "
-            "IDs. The first of each group is shrunk and leaves a folder. "
-            "'whitewater explore --swarm' needs no scenario.\n" +
+            "Fuzzes a Raft by running scenarios with many seeds on all cores. Failures are grouped "
+            "by ID, and the first in each group is shrunk and saved in a failure folder. With "
+            "--swarm, the scenarios are generated at random, so no FILE is needed.\n" +
             std::string(about_names),
         .needs_file = false};
     if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;

@@ -34,12 +34,12 @@ Result<std::string> formatted(const std::string& text, const std::string& name) 
 
 int format_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("in-place,i", "rewrite the files instead of printing them")(
+    options.add_options()("in-place,i", "rewrite the files in place instead of printing them")(
         "check", "list the files that are not in canonical form, and exit with 5 if there are any");
     Parsed parsed;
-    const Help help{
-        "usage: whitewater format [OPTION]... FILE...",
-        "Prints scenario files in canonical form. Comments stay.\n" + std::string(about_names)};
+    const Help help{"usage: whitewater format [OPTION]... FILE...",
+                    "Prints scenario files in canonical form. Comments are preserved.\n" +
+                        std::string(about_names)};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
 
     const Result<std::vector<ScenarioFile>> files = find_scenarios(parsed.files);

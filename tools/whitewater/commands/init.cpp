@@ -107,19 +107,19 @@ int init_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
         "language", po::value<std::string>()->value_name("NAME"),
-        "write the skeleton in this language, such as go, rust, jvm, c, c++, or python");
+        "write the adapter skeleton in this language, such as go, rust, jvm, c, c++, or python");
     options.add_options()("kind", po::value<std::string>()->value_name("KIND"),
-                          "in Go, write the skeleton for a Raft without goroutines (steps), or for "
-                          "a whole server (server)");
+                          "choose the Go skeleton: steps for a sans-I/O Raft without goroutines, "
+                          "or server for an end-to-end test");
     options.add_options()(
-        "own-adapter", "copy the library's adapter to whitewater/adapter, so that you can port it");
+        "own-adapter", "copy the bundled adapter to whitewater/adapter, so that you can modify it");
     Parsed parsed;
     const Help help{
         .usage = "usage: whitewater init [OPTION]...",
         .about =
-            "Writes whitewater.toml for the project in this folder. Unless Whitewater "
-            "has an adapter for it, also writes the skeleton of one. It never replaces "
-            "a file, but --own-adapter changes the value of 'raft' in whitewater.toml.\n",
+            "Creates whitewater.toml for the project in the current folder. If no bundled adapter "
+            "fits the project, it also writes an adapter skeleton. Existing files are never "
+            "overwritten, but --own-adapter updates 'raft' in whitewater.toml.\n",
         .needs_file = false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())

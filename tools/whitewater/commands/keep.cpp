@@ -57,14 +57,16 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
 int keep_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     auto add = options.add_options();
-    add("known", text_value("REASON"), "let the test pass despite this bug, and say why");
-    add("link", text_value("URL"), "name the issue about the known bug");
+    add("known", text_value("REASON"),
+        "mark the failure as a known bug, so that it doesn't fail the test");
+    add("link", text_value("URL"), "link the known bug to this issue");
     add("name", text_value("NAME"),
-        "keep it under this name; if that is taken, add it as another example of the same bug");
-    const Help help{
-        "usage: whitewater keep [OPTION]... FAILURE...",
-        "Copies the small files of a failure's folder to whitewater/failures, for you to "
-        "commit. From then on, 'whitewater test' tries it first.\n"};
+        "save the failure under this name; if the name exists, add it as another example of that "
+        "bug");
+    const Help help{"usage: whitewater keep [OPTION]... FAILURE...",
+                    "Saves a failure as a regression test. It copies the small files from the "
+                    "failure folder to whitewater/failures, for you to commit. From then on, "
+                    "'whitewater test' replays that failure first.\n"};
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});

@@ -45,15 +45,14 @@ int list_rafts(const Parsed& parsed) {
 
 int list_command(const std::vector<std::string>& words) {
     Parsed parsed;
-    const Help help{
-        "usage: whitewater list [--rafts | FILE...]",
-        "Prints one line per scenario. Without FILE, lists those of @all. Name @recipes "
-        "for short ones to copy, or @upstream for the bugs of libraries.\n" +
-            std::string(about_names),
-        /*needs_file=*/false};
+    const Help help{"usage: whitewater list [--rafts | FILE...]",
+                    "Lists scenarios, one per line. The default is @all. Use @recipes for short "
+                    "examples to copy, or @upstream for bugs found in Raft libraries.\n" +
+                        std::string(about_names),
+                    /*needs_file=*/false};
     boost::program_options::options_description options("options");
     options.add_options()(
-        "rafts", "list the libraries that --raft can name, their versions, and their adapters");
+        "rafts", "list the bundled adapters for --raft, with their libraries and versions");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (parsed.has("rafts")) return list_rafts(parsed);
     const bool lists_all = parsed.files.empty();

@@ -137,13 +137,13 @@ int merge_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
         "html", po::value<std::string>()->value_name("FILE"),
-        "write the search's page to this file (default: whitewater-out/index.html)");
+        "write the HTML report to this file (default: whitewater-out/index.html)");
     add_digest_options(options);
     Parsed parsed;
     const Help help{"usage: whitewater merge [OPTION]... DIR...",
-                    "Prints one report for the folders that 'whitewater explore --shard' wrote. "
-                    "DIR may also contain them, up to four folders deep. "
-                    "The search doesn't pass if a shard is missing or unfinished.\n"};
+                    "Combines the results of 'whitewater explore --shard' into one report. Each "
+                    "DIR is a shard's folder, or contains such folders up to four levels deep. The "
+                    "search fails if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});
     const Result<std::vector<std::string>> shards = shards_in(parsed.files);

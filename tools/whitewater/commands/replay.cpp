@@ -26,17 +26,20 @@ namespace {
 po::options_description replay_options() {
     po::options_description options("options");
     auto add = options.add_options();
-    add("seed", text_value("N"), "run SCENARIO with this seed, or else the seed's random scenario");
+    add("seed", text_value("N"),
+        "use this seed for SCENARIO or, without one, to generate a random scenario");
     add("explain", "explain step by step how the failure happened");
-    add("trace", text_value("FILE"), "write the trace of the run");
-    add("html", text_value("FILE"), "write a web page that replays the run");
-    add("original", "repeat the run of a folder as it was found, and not the shrunk one");
+    add("trace", text_value("FILE"), "write the run's trace to this file");
+    add("html", text_value("FILE"), "write the run's replay page to this file");
+    add("original", "replay the original run instead of the shrunk one");
     add("debug",
-        "run in this process, and stop for a debugger before the call to the Raft with the first "
+        "run in this process, and break just before the call in which the Raft makes its first "
         "wrong decision: gdb --args whitewater replay FOLDER --debug");
-    add("stop-at", text_value("EVENT"), "do the same before the call in which this event happens");
+    add("stop-at", text_value("EVENT"),
+        "break as with --debug, but before the call that produces this event");
     add("base", text_value("BASE"),
-        "first say whether the failure is new against this version, as 'test --base' does");
+        "first compare with this version to tell whether the failure is new, as 'test --base' "
+        "does");
     add_verbose_option(options);
     add_project_option(options);
     add_no_project_option(options);
@@ -167,13 +170,14 @@ int replay_command(const std::vector<std::string>& words) {
             "usage: whitewater replay [OPTION]... FAILURE\n"
             "       whitewater replay [OPTION]... [SCENARIO] --seed N",
         .about =
-            "Repeats a run with today's code.\n"
-            "FAILURE is a failure's folder or a trace. A folder names its Raft, which is loaded or "
-            "executed unless you name another one. If its run no longer fails, many other seeds "
-            "are tried, so the exit code 0 means that the failure is gone. A trace, or --original, "
-            "gets only one run.\n"
-            "With --seed, it runs the scenario with that seed, or else the random scenario that "
-            "'test' draws for it. Inside a project, it then builds and tests the project's Raft.\n",
+            "Reproduces a saved failure or a seed against the current code.\n"
+            "FAILURE is a failure folder or a trace. A folder records which Raft failed, and that "
+            "Raft is loaded or executed unless you name another. If the saved run no longer fails, "
+            "many other seeds are tried, so exit code 0 means that the failure is gone. A trace, "
+            "or a folder with --original, is run only once.\n"
+            "With --seed, it runs SCENARIO with that seed or, without SCENARIO, the random "
+            "scenario that 'test' generates from it. Inside a project, --seed builds and tests the "
+            "project's Raft.\n",
         .needs_file = false};
     if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
     return replay_as_parsed(parsed);

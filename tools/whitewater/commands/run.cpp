@@ -20,16 +20,16 @@ po::options_description run_options() {
     add_seed_options(options);
     options.add_options()(
         "trace", text_value("FILE"),
-        "write the trace of the run (JSON Lines if FILE ends in .jsonl); of many runs, trace the "
-        "first that failed, or else the first with the violation that its scenario expects")(
+        "write the run's trace to this file (JSON Lines if it ends in .jsonl); with several runs, "
+        "trace the first failure or, if there is none, the first expected violation")(
         "html", text_value("FILE"),
-        "write a web page that replays the run; of many runs, the same one as --trace")(
-        "out", text_value("DIR"),
-        "shrink the first failure of each kind, and leave its folder in DIR/failures")(
-        "twice", "run each seed twice and compare the runs event by event")(
+        "write the run's replay page to this file; with several runs, choose the same one as "
+        "--trace")("out", text_value("DIR"),
+                   "shrink the first failure of each kind, and save it in DIR/failures")(
+        "twice", "check determinism: run each seed twice and compare the events")(
         "explain",
         "explain step by step how a failure happened or, if the run passed, what happened to the "
-        "unconfirmed writes; with --json, add this to the run's line")(
+        "unconfirmed writes; with --json, include the explanation in the JSON")(
         "quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
     add_project_option(options);
@@ -71,12 +71,11 @@ std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& op
 
 int run_command(const Words& words) {
     Parsed parsed;
-    const Help help{
-        "usage: whitewater run [OPTION]... FILE...",
-        "Runs scenarios, checks safety, liveness, and linearizability, and prints the "
-        "verdicts. It tests Whitewater's own Raft, unless you add --project or name another one. "
-        "The exit code is that of the worst verdict.\n" +
-            std::string(about_names)};
+    const Help help{"usage: whitewater run [OPTION]... FILE...",
+                    "Runs scenarios in the simulator and checks safety, liveness, and "
+                    "linearizability. It tests Whitewater's own Raft unless you pass --project, "
+                    "--raft, or --raft-command. The exit code is that of the worst verdict.\n" +
+                        std::string(about_names)};
     if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
 
     RunCommandOptions options;

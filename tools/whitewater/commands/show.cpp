@@ -49,13 +49,13 @@ int show_command(const Words& words) {
     const Help help{
         "usage: whitewater show [OPTION]... TRACE|FOLDER...",
         "Prints a run, one event per line: time, event number, one column per node, and what "
-        "happened. Timers, disk traffic, and repeated heartbeats are left out.\n\n"
-        "A column shows the node's role and term: L leader, c candidate, p pre-candidate, "
-        ". follower, o learner, z paused, x down. [Brackets] mark the node where the event "
+        "happened. Timers, disk traffic, and routine heartbeats are hidden by default.\n\n"
+        "A column shows the node's role and term: L leader, c candidate, p pre-candidate, . "
+        "follower, o learner, z paused, x down. [Brackets] mark the node where the event "
         "happened.\n\n"
-        "--why answers in at most ten lines, with the faults that lost or delayed messages. With "
-        "--all or another filter, it prints the whole chain of causes, and what each one "
-        "changed.\n"};
+        "--why summarizes an event's causes in at most ten lines, including the faults that "
+        "dropped or delayed messages. With --all or another filter, it prints the full causal "
+        "chain and what each event changed.\n"};
     if (const auto code = parse_words(words, show_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

@@ -129,12 +129,10 @@ int shrink_command(const Words& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater shrink [OPTION]... FAILURE",
-        "Finds the shortest scenario that fails in the same way. FAILURE is the folder or the "
-        "trace "
-        "of a failed run, or a scenario; then the first seed that fails counts. In the result, "
-        "each fault and each operation has its own line. Without --output, a folder gets the "
-        "result "
-        "and a new REPORT.md.\n" +
+        "Minimizes a failure to the shortest scenario that fails in the same way. FAILURE is a "
+        "failure folder, the trace of a failed run, or a scenario, in which case the first failing "
+        "seed is used. The result lists each fault and each operation on its own line. Without "
+        "--output, a failure folder is updated with the result and a new REPORT.md.\n" +
             std::string(about_names)};
     if (const auto code = parse_words(words, shrink_options(), help, parsed)) return *code;
 

@@ -18,16 +18,20 @@ po::options_description test_options() {
     po::options_description options("options");
     auto add = options.add_options();
     add("base", text_value("BASE"),
-        "fail only for failures that this version lacks: a git revision, a folder, a released "
-        "version of the library, or 'none'");
-    add("fail-unattributed", "also fail if it stays open whether the base has a failure");
-    add("no-coverage", "with a base, don't look for changed functions that no run reaches");
-    add("profile", text_value("NAME"), "use this profile of whitewater.toml instead of 'default'");
-    add("seeds", text_value("A..B"), "search these seeds instead");
-    add("for", text_value("TIME"), "search fresh seeds for this long instead: 30s, 10m, 2h");
-    add("save-baseline", "save how often each advice came, to report later what gets worse");
+        "fail only on failures that this version doesn't have; name a git revision, a folder, a "
+        "release of the library, or 'none'");
+    add("fail-unattributed", "also fail if the comparison with the base is inconclusive");
+    add("no-coverage",
+        "skip the check for changed functions that no run reaches (only done with a base)");
+    add("profile", text_value("NAME"),
+        "use this profile from whitewater.toml instead of 'default'");
+    add("seeds", text_value("A..B"), "search these seeds instead of the profile's");
+    add("for", text_value("TIME"),
+        "search fresh seeds for this long instead, such as 30s, 10m, or 2h");
+    add("save-baseline",
+        "record how often each kind of advice occurs, so that later tests can report increases");
     add("out", text_value("DIR"), "write the results to this folder (default: whitewater-out/N)");
-    add("resume", text_value("DIR"), "go on with the test in this folder, or start it there");
+    add("resume", text_value("DIR"), "resume the test in this folder, or start one there");
     add("no-shrink", "save new failures without shrinking them");
     add_digest_options(options);
     add_simulation_options(options);
@@ -99,10 +103,11 @@ int test_command(const std::vector<std::string>& words) {
     const Help help{
         .usage = "usage: whitewater test [OPTION]... [FILE|DIR]...",
         .about =
-            "Builds the Raft that whitewater.toml names, replays the kept failures, runs the "
-            "scenarios, and searches. It lists the failures as new, known, or gone, and fails only "
-            "for new ones. With a base, a failure is new only if the change has brought it. A FILE "
-            "replaces the scenarios and the search.\n",
+            "Builds and tests the Raft that whitewater.toml names. It replays the kept failures, "
+            "runs the project's scenarios, and then fuzzes with random ones. Failures are listed "
+            "as new, known, or gone, and only new ones fail the test. With a base, a failure is "
+            "new only if your change introduced it; otherwise it is pre-existing or inconclusive. "
+            "If you name a FILE, it replaces the project's scenarios and the search.\n",
         .needs_file = false};
     Parsed parsed;
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;

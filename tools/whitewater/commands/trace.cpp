@@ -59,7 +59,7 @@ po::options_description trace_options() {
         "output,o", po::value<std::string>()->value_name("FILE"),
         "write to this file (default, or if it is -: standard output)");
     add_limit_option(options, MermaidSize().most_lines,
-                     "mermaid: draw at most this many arrows and notes");
+                     "draw at most this many arrows and notes (mermaid only)");
     po::options_description filter("select events (shiviz, perfetto, and mermaid only)");
     add_filter_options(filter);
     options.add(filter);
@@ -172,15 +172,15 @@ int trace_command(const Words& words) {
     Parsed parsed;
     const Help help{
         "usage: whitewater trace TRACE --to FORMAT [-o FILE] [OPTION]...",
-        "Converts a trace for other programs:\n"
+        "Converts a trace for use with other tools:\n"
         "  jsonl     the whole trace as JSON Lines, for jq, grep, and diff\n"
         "  binary    the whole trace in Whitewater's compact format\n"
         "  shiviz    a log with vector clocks, for ShiViz\n"
         "  perfetto  Chrome's trace events, for ui.perfetto.dev (default: every event)\n"
         "  history   what the clients saw, for 'whitewater check' and other checkers\n"
         "  mermaid   a sequence diagram, for a README or an issue\n"
-        "tools/docs/formats.md describes traces and histories.\n"
-        "'whitewater trace merge' makes a trace of the journals of real servers.\n"};
+        "tools/docs/formats.md describes traces, and tools/docs/histories.md describes histories.\n"
+        "'whitewater trace merge' builds a trace from the journals of real servers.\n"};
     if (const auto code = parse_words(words, trace_options(), help, parsed)) return *code;
     if (const auto lacking = use_traces_of_folders(parsed.files); !lacking.empty())
         return report_errors(lacking);

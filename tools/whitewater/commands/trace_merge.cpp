@@ -94,10 +94,10 @@ int trace_merge_command(const Words& words) {
     options.add_options()(
         "output,o", po::value<std::string>()->default_value("cluster.trace")->value_name("FILE"),
         "write the trace to this file");
-    const Help help{"usage: whitewater trace merge FOLDER|JOURNAL... [-o FILE]",
-                    "Merges the journals of real servers into one trace, for 'check', 'show', and "
-                    "'view'. A folder stands for all journals in it and below it. The servers may "
-                    "still be running.\n"};
+    const Help help{
+        "usage: whitewater trace merge FOLDER|JOURNAL... [-o FILE]",
+        "Merges the journals of real servers into one trace, for 'check', 'show', and 'view'. "
+        "Folders are searched recursively. The servers may still be running.\n"};
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     const Result<Words> names = journals_in(parsed.files);

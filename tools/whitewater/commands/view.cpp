@@ -85,25 +85,23 @@ int view_run(Parsed parsed) {
 
 int view_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()(
-        "output,o", po::value<std::string>()->value_name("FILE"),
-        "write the page to this file, or that of a trace to standard output if it is - "
-        "(default: the name of FILE with the ending .html, or whitewater.html)")(
+    options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
+                          "write the replay page to this file; for a trace, - means standard "
+                          "output (default: FILE with the extension .html, or whitewater.html)")(
         "seed", text_value("N"),
-        "run the scenario with this seed; without a scenario, run the random one of this seed");
+        "run the scenario with this seed; without a scenario, generate a random one from it");
     po::options_description of_runs("options for a scenario");
     add_verbose_option(of_runs);
     add_no_project_option(of_runs);
     add_simulation_options(of_runs);
     options.add(of_runs);
     Parsed parsed;
-    const Help help{
-        "usage: whitewater view [OPTION]... [FILE]...",
-        "Writes a web page that replays a run: one HTML file, which works offline. FILE is a "
-        "trace, a failure's folder, or a scenario. Inside a project, a scenario runs with the "
-        "project's Raft. Without FILE, the page begins with a tour of Raft, and with runs to "
-        "choose from.\n",
-        false};
+    const Help help{"usage: whitewater view [OPTION]... [FILE]...",
+                    "Writes a run's replay page, a single HTML file that works offline. FILE is a "
+                    "trace, a failure folder, or a scenario. Inside a project, a scenario runs "
+                    "against the project's Raft. Without FILE, the replay page opens with a tour "
+                    "of Raft and a choice of example runs.\n",
+                    false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (names_run(parsed)) return view_run(parsed);
     for (const auto& each : of_runs.options())

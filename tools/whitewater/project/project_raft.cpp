@@ -72,11 +72,11 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
 
 void add_project_option(boost::program_options::options_description& options) {
     options.add_options()("project",
-                          "build and test the Raft of whitewater.toml, with its options");
+                          "build and test the project's Raft, with the options in whitewater.toml");
 }
 
 void add_no_project_option(boost::program_options::options_description& options) {
-    options.add_options()("no-project", "ignore whitewater.toml, to run Whitewater's own Raft");
+    options.add_options()("no-project", "ignore whitewater.toml and run Whitewater's own Raft");
 }
 
 void prefer_project(Parsed& parsed) {

@@ -41,15 +41,15 @@ void append_to_step_summary(const std::string& file, const std::string& markdown
 
 void add_verbose_option(po::options_description& options) {
     options.add_options()(
-        "verbose,v", "print everything, such as the checks that didn't run, and what was excused");
+        "verbose,v", "also print skipped checks, exemptions, advice, and suggested next steps");
 }
 
 void add_digest_options(po::options_description& options, const char* json) {
     add_verbose_option(options);
     options.add_options()("json", json)(
         "markdown", po::value<std::string>()->value_name("FILE"),
-        "write the summary for a pull request, or add it to $GITHUB_STEP_SUMMARY")(
-        "junit", text_value("FILE"), "write the results for a CI server, as JUnit XML");
+        "write the summary as Markdown for a pull request, or append it to $GITHUB_STEP_SUMMARY")(
+        "junit", text_value("FILE"), "write the results as JUnit XML for a CI server");
 }
 
 DigestOptions digest_options_in(const Parsed& parsed) {

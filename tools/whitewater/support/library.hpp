@@ -13,10 +13,10 @@ namespace whitewater::tools {
 
 // A paragraph for the help of each command that takes scenarios.
 inline constexpr std::string_view about_names =
-    "FILE is a path or names a scenario that is installed with Whitewater, such as "
-    "@election/a_leader_emerges. @election is that whole folder, and @all is everything but the "
-    "short examples in @recipes and the bugs of libraries in @upstream. @standard leaves out the "
-    "scenarios of the bugs that are planted in Whitewater's own Raft.\n";
+    "FILE is a path or a built-in scenario, such as @election/a_leader_emerges. @election selects "
+    "that whole folder. @all selects everything except the short examples in @recipes and the "
+    "library bugs in @upstream. @standard also omits the scenarios for the planted bugs in "
+    "Whitewater's own Raft.\n";
 
 // @upstream/ADAPTER has a scenario for each known bug of that adapter's library.
 inline constexpr const char* upstream_folder = "upstream";

@@ -25,7 +25,7 @@ std::string hint_for_option(std::string name, const po::options_description& opt
     name.resize(std::min(name.find('='), name.size()));
     if (name == "--swarm" || name == "--for")
         return "; 'whitewater explore --swarm' searches and shrinks random scenarios, and "
-               "'whitewater replay --seed N' repeats one";
+               "'whitewater replay --seed N' reruns one";
     Words names;
     for (const auto& each : options.options()) names.push_back("--" + each->long_name());
     return scenarios::did_you_mean(name, {names.begin(), names.end()});
@@ -36,7 +36,7 @@ std::string hint_for_option(std::string name, const po::options_description& opt
 std::optional<int> parse_words(const Words& words, const po::options_description& options,
                                const Help& help, Parsed& parsed) {
     po::options_description all;
-    all.add(options).add_options()("help,h", "print this help; -h prints a short one");
+    all.add(options).add_options()("help,h", "print this help; -h prints a summary");
     po::options_description with_files;
     with_files.add(all).add_options()("file", po::value<Words>()->composing());
     po::positional_options_description positional;
@@ -74,10 +74,9 @@ std::optional<int> parse_words(const Words& words, const po::options_description
 }
 
 void add_fail_on_option(po::options_description& options) {
-    options.add_options()(
-        "fail-on", po::value<std::string>()->value_name("KIND"),
-        "fail on harm and on this: hazard, or also advice (default: advice for our own Raft, and "
-        "hazard for any other)");
+    options.add_options()("fail-on", po::value<std::string>()->value_name("KIND"),
+                          "fail on findings of this severity or worse: hazard or advice (default: "
+                          "advice for Whitewater's own Raft, hazard for any other)");
 }
 
 std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Diagnostic>& errors) {

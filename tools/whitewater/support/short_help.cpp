@@ -43,7 +43,7 @@ std::string short_help(std::string_view about,
                                              before_first("; ", option->description()));
         text += wrapped(line, short_help_width, description_column) + "\n";
     }
-    return text + fmt::format("{:<{}}print the whole help\n", "  --help", description_column);
+    return text + fmt::format("{:<{}}print the full help\n", "  --help", description_column);
 }
 
 }  // namespace whitewater::tools

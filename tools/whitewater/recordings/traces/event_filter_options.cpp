@@ -38,15 +38,16 @@ void add_filter_options(po::options_description& options) {
     const auto list = [](const char* name) {
         return po::value<std::vector<std::string>>()->composing()->value_name(name);
     };
-    options.add_options()(
-        "all,a", "include every event, even timers, disk traffic, and repeated heartbeats")(
-        "brief,b", "include only role changes, faults, crashes, and steps of the scenario")(
-        "from", text_value("TIME"), "leave out events before this time: 1.5s, 200ms")(
-        "until", text_value("TIME"), "leave out events after this time")(
+    options.add_options()("all,a",
+                          "include every event, even timers, disk traffic, and routine heartbeats")(
+        "brief,b", "include only role changes, faults, crashes, and scenario steps")(
+        "from", text_value("TIME"), "omit events before this time, such as 1.5s or 200ms")(
+        "until", text_value("TIME"), "omit events after this time")(
         "node", list("NODES"),
-        "include only events at these nodes or clients, and messages to them: n2 or n2,c1")(
-        "kind", list("KINDS"), "include only events of these kinds, and all of them: role,drop")(
-        "why", text_value("EVENT"), "include only the event with this number and what led to it");
+        "include only events at these nodes or clients, and messages to them, as in n2 or n2,c1")(
+        "kind", list("KINDS"),
+        "include only these kinds of events, even if hidden by default, as in role,drop")(
+        "why", text_value("EVENT"), "include only this event and its causes");
 }
 
 // Fills `filter` from the options that select events, such as --from and --node. Returns an error
