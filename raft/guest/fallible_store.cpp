@@ -33,7 +33,7 @@ void FallibleStore::record(const ww_save& whole) {
     if (skips_failed_entries(whole))
         return context().fail(
             "impossible state", "after_failed_save",
-            fmt::format("it saved entry {}, but never repeated its failed save of entry {}",
+            fmt::format("it saved entry {}, but never retried its failed save of entry {}",
                         whole.first_index, first_failed_.value));
     const std::size_t first_change = context().call.changes.size();
     SimulatedStore::record(whole);

@@ -308,10 +308,11 @@ void Guest::end_call() {
     const ww_status& status = context_->latest_status();
     if (status.role == WW_CANDIDATE && status.term < WW_TERM(1, 0) &&
         context_->adapter.supports(WW_PAIRED_TERMS))
-        context_->fail("adapter", "paired_terms",
-                       fmt::format("it stands in term {}, which is no pair; report each term as "
-                                   "WW_TERM(round, candidate), also those of entries and messages",
-                                   status.term));
+        context_->fail(
+            "adapter", "paired_terms",
+            fmt::format("it campaigns in term {}, which is not a pair; report each term as "
+                        "WW_TERM(round, candidate), also those of entries and messages",
+                        status.term));
     tick_us_ = static_cast<std::int64_t>(status.next_tick_us);
     applier_->remember_reported({status.applied_index});
     playback_->end_call();

@@ -78,7 +78,7 @@ constexpr JudgeRow all[] = {
 
     // n1 is in term 5, while its writes of terms 3 and 4 only begin. To lose a term that isn't
     // saved is no worse than a crash.
-    {"monotonic_term", term_was_unsaved, advice, "as long as its saved terms only rise",
+    {"monotonic_term", term_was_unsaved, advice, "as long as its persisted terms only increase",
      "TermHabits.AWriteMayLagBehindTheMemoryButNotBehindAnEarlierWrite"},
 
     // n1 asks for votes in term 2 before that term is on its disk, as etcd's raft does. After a
@@ -138,13 +138,14 @@ constexpr JudgeRow all[] = {
 
     // n1 commits with two of four copies, as MicroRaft declares. Every election needs three votes.
     {"quorum_recount", Facts(committed) | declared_quorum, lawful,
-     "because the copies meet every election",
+     "because the copies intersect every election quorum",
      "QuorumHabits.TwoOfFourMayCommitAndAreNotEvenUnusualIfDeclared"},
 
     // n1 applies the removal of n4, and in the same call commits more with two of the three that
     // are left. Its status shows the new members only afterwards.
     {"quorum_recount", Facts(committed) | members_in_flux, lawful,
-     "because the copies meet every election", "Designs.ACommitMayPrecedeTheReportOfItsMembers"},
+     "because the copies intersect every election quorum",
+     "Designs.ACommitMayPrecedeTheReportOfItsMembers"},
 
     // n1 commits entry 1 and steps down in one call, so it is a follower when that shows.
     {"leader_commits_first", Facts(committed) | made_the_entry, lawful, "because it was the leader",
@@ -243,7 +244,7 @@ constexpr JudgeRow all[] = {
 
     // n1 demotes n3, and is then asked to hand over to it. openraft lets a learner lead that way.
     {"committed_configuration", chosen_as_learner, advice,
-     "if a leader may hand over to a learner on purpose",
+     "if a leader may transfer leadership to a learner on purpose",
      "CommittedConfiguration.ALeaderMayChooseALearnerAsItsSuccessor"},
 
     // n2 applies the entry that leaves it as the only voter. In the same call, it wins an election,
@@ -258,11 +259,11 @@ constexpr JudgeRow all[] = {
     // -- Files ------------------------------------------------------------------------------------
 
     // n2 can't write its term, and hashicorp/raft panics on purpose. Its promises still count.
-    {"halt", after_disk_error, exempt, "a server may halt after an error of its disk",
+    {"halt", after_disk_error, exempt, "a server may halt after a disk error",
      "OwnStore.MayHaltOnlyAfterAnErrorOfItsDisk", "halted.disk_error"},
 
     // A bit flips in n2's log, and its store finds the wrong checksum at the next start.
-    {"halt", after_damage, exempt, "a server with damaged files may refuse to run",
+    {"halt", after_damage, exempt, "a server with corrupt files may refuse to run",
      "FileDamage.AServerMayRefuseToStart", "halted.damage"},
 
     // n2's only file vanishes, and its store starts like a new one. Or its log loses the last
@@ -301,18 +302,18 @@ constexpr JudgeRow all[] = {
 
     // n2 answers a read without a write that n1 has applied, but not yet acknowledged.
     {"unobserved_violation", not_strict, warning,
-     "the store broke real-time order, but no client noticed",
+     "the store violated real-time order, but no client noticed",
      "Run.WarnsOfAnUnobservedViolationAndFailsIfStrict"},
 
     // -- Steps ------------------------------------------------------------------------------------
 
     // `ideally expect elections = 1`, but two candidates split the votes.
-    {"", quality, advice, "the step states a quality of service, and no promise of Raft",
+    {"", quality, advice, "the step states a quality of service, not a guarantee of Raft",
      "Verdicts.AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise"},
 
     // `remove n1` and `add n1`, but the Raft needs a new ID for that. So n1 never returns.
     {"", request_refused, not_applicable,
-     "a step asks for a change of members that this Raft doesn't allow",
+     "a step asks for a membership change that this Raft doesn't allow",
      "AStepThatViolatesANeed.IsRefusedEvenIfOnlyTheRunShowsThat", "step.failed"},
 
     // `drop request_vote`, but the adapter calls all its messages WW_OTHER_MESSAGE.
@@ -328,8 +329,8 @@ constexpr JudgeRow all[] = {
     // `c1 put x 1 -> ok` reaches a leader that is cut off. Our client would repeat it at the next
     // one, but without sessions, it could then take effect twice.
     {"", write_interrupted, not_applicable,
-     "the leader changed during a write, which a client without sessions can't repeat; write '-> "
-     "ok or timeout'",
+     "the leader changed during a write, which a client without sessions can't retry; write '-> ok "
+     "or timeout'",
      "OwnState.IsNotBlamedForAWriteThatMeetsANewLeader", "step.failed", &Traits::has_own_state},
 
     // `raft pre-vote on`, but the Raft has none. Then `get x -> 99` fails. Nobody can tell whether
@@ -384,13 +385,13 @@ constexpr JudgeRow all[] = {
     // n1 and n2 vote. n1 appends its own demotion, and loses its lead before n2 has that entry. n2
     // needs the vote of n1, whose log is better, and n1 doesn't stand.
     {"recovery", no_voter_can_win, advice,
-     "it is a limit of every Raft whose learners never stand: only such a server could win",
+     "it is a limit of every Raft whose learners never campaign: only such a server could win",
      "Verdicts.LearnersThatNeverStandAreALimitOnlyIfDeclared", "", &Traits::learners_never_stand},
 
     // During `await leader`, only n1 has a log that can win, but it is a learner and doesn't stand.
     // So the later steps can't run.
     {"", no_voter_can_win, not_applicable,
-     "only a server that is no voter could win, and in this Raft those never stand",
+     "only a non-voter could win, and in this Raft non-voters never campaign",
      "OnlyVotersStand.SoAStepThatAwaitsAnotherLeaderIsNotApplicable", "step.failed",
      &Traits::learners_never_stand},
 
@@ -398,8 +399,8 @@ constexpr JudgeRow all[] = {
     // hashicorp/raft loses its lease before its followers' answers arrive. MicroRaft needs four
     // syncs for a vote, so with slow ones, each candidate times out.
     {"recovery", Facts(round_outlasts_timeout) | many_elections, advice,
-     "Raft promises progress only if a round trip and a sync are shorter than an election timeout "
-     "(§3.9)",
+     "Raft guarantees progress only if a round trip and a sync are shorter than an election "
+     "timeout (§3.9)",
      "Verdicts.EndlessElectionsAreAdviceOnlyInASlowSetup"},
 
     // n1 has a higher priority than n2, so n2 doesn't win while n1 runs.

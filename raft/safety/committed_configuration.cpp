@@ -84,7 +84,7 @@ void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryI
     if (waiting == nullptr) return;
     report_with(Check::committed_configuration, facts_of_pending_change(s, *waiting), [&] {
         return details({"early_change", {s.self}, {entry, waiting->id}},
-                       "{}, leader of term {}, proposed a change of members as entry {}, although "
+                       "{}, leader of term {}, proposed a membership change as entry {}, although "
                        "it had committed '{}' in entry {} and did not use that yet.",
                        s.self, s.term, entry, describe(waiting->configuration), waiting->id)
             .with_danger("It may commit that change with voters that have been replaced.");

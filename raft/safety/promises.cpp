@@ -220,8 +220,8 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
         const std::string danger =
             is_for_votes
                 ? fmt::format(
-                      "After a crash, it may stand again in term {} with a shorter log, "
-                      "and count the same vote.",
+                      "After a crash, it may campaign again in term {} with a shorter log, and "
+                      "count the same vote.",
                       term)
                 : fmt::format("After a crash, it may lead term {} again, with other entries.",
                               term);

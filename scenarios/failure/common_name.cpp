@@ -43,7 +43,8 @@ constexpr CommonName common_name_rows[] = {
      "the code under test panicked, failed an assertion, exited, or reported a fatal error"},
     {"broken promise", "failure", "the library did something that its own interface rules out"},
     {"hang", "hang", "a call into the code under test didn't return"},
-    {"broken store", "storage", "a server's own storage code broke a promise, or stopped working"},
+    {"broken store", "storage",
+     "a server's own storage code violated its durability guarantees, or stopped working"},
     // Hazards: a Raft rule is broken, which can lead to harm
     {"unsaved vote", "persisted_before_sent.vote", "a server sent a vote that wasn't on its disk"},
     {"false acknowledgement", "persisted_before_sent.other_entries",
@@ -64,7 +65,7 @@ constexpr CommonName common_name_rows[] = {
     {"unsafe membership",
      "overlapping_quorums one_change_at_a_time latest_configuration members_as_requested "
      "committed_configuration",
-     "a server broke a rule for changing the members"},
+     "a server violated an invariant of membership changes"},
     {"unsafe lease", "exclusive_lease", "a server led while another one had a lease"},
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},
     {"unconfirmed read", "read_is_confirmed", "a read was served without asking a quorum"},
@@ -78,7 +79,7 @@ constexpr CommonName common_name_rows[] = {
     {"unsupported call", "adapter.unobservable_call",
      "a server or its adapter did something that Whitewater can't simulate"},
     {"kit panic", "adapter.kit_panic", "the kit couldn't go on with what the adapter gave it"},
-    {"invalid output", "adapter", "the Raft or its adapter broke a rule of whitewater.h"},
+    {"invalid output", "adapter", "the Raft or its adapter violated the contract of whitewater.h"},
     {"failed expectation", "expect always never outcome must property",
      "something that the scenario or the test demands wasn't so"},
 };

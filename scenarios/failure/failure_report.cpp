@@ -58,8 +58,9 @@ class ReportText {
         std::string diagram =
             is_storage_failure() || is_outside_raft_log(run_) ? "" : report_diagram(run_);
         if (!diagram.empty()) diagram = fenced("mermaid", diagram, diagram.size());
-        const std::string end = section("The messages that matter", diagram) +
-                                section("To repeat it", commands()) + recording_error() + origin();
+        const std::string end = section("The relevant messages", diagram) +
+                                section("To reproduce it", commands()) + recording_error() +
+                                origin();
         // However long the other sections are, the story keeps `min_story_words`.
         const std::size_t used =
             std::min(word_count(top + end), max_report_words - min_story_words);
@@ -132,7 +133,7 @@ class ReportText {
 
     std::string members() const {
         if (is_storage_failure()) return {};
-        return section("The last changes of members until then",
+        return section("The last membership changes before the failure",
                        member_table(run_, event_of_failure()));
     }
 
@@ -275,9 +276,9 @@ class ReportText {
         if (!run_.calls.empty())
             replay_commands += fmt::format("whitewater replay {} --debug\n", folder);
         std::string in_folder =
-            fmt::format("In this report's folder, read every step{}:\n\n{}",
+            fmt::format("From this report's folder, print every step{}:\n\n{}",
                         run_.calls.empty() ? ""
-                                           : fmt::format(", or stop at the call that `{}/{}` marks",
+                                           : fmt::format(", or break at the call marked in `{}/{}`",
                                                          folder, failure_files::calls),
                         fenced("sh", replay_commands, largest_block));
         if (scenario_.size() > largest_scenario) return in_folder;

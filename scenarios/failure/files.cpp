@@ -45,7 +45,7 @@ std::string FailureFolder::lack() const {
     using namespace failure_files;
     const bool looks_like_failure = has(verdict) || has(reproduce);
     if (path_.empty() || !looks_like_failure || is_complete()) return "";
-    std::string text = fmt::format("this failure's folder lacks {}; copy the whole folder",
+    std::string text = fmt::format("this failure folder lacks {}; copy the whole folder",
                                    has(verdict) ? scenario : verdict);
     for (const char* name : {shrunk_trace, trace, shrunk, scenario})
         if (has(name)) return fmt::format("{}, or name its {}", text, name);

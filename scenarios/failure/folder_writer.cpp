@@ -185,7 +185,7 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     // A finished search for harm replaces this report. The note stays if the search is interrupted
     // or killed.
     if (may_lead_to_harm(shrunk.finding.id) && !failure_origin_.needs_test)
-        context.harm_note = "No search for the harm that this run can lead to has finished.";
+        context.harm_note = "The search for harm that this run can lead to hasn't finished.";
     return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context, "");
 }
 
@@ -197,7 +197,7 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
     if (!keep_earlier(folder, shrunk)) return false;
     const char* cutoff =
         search.cutoff == Cutoff::time
-            ? " The search stopped at its limit of time, so another machine may find more."
+            ? " The search stopped at its time limit, so another machine may find more."
             : "";
     std::string note = fmt::format(
         "No harm was found in {} further runs, which doesn't prove that there is none.{}",

@@ -30,11 +30,11 @@ std::vector<Diagnostic> read_json(std::string_view text, Place place,
         const std::string_view before = text.substr(0, error.byte - 1);
         place.line += static_cast<int>(std::count(before.begin(), before.end(), '\n'));
         place.column = static_cast<int>(before.size() - before.rfind('\n'));
-        return {{place, "the file is damaged: this is not JSON", ""}};
+        return {{place, "the file is corrupt: this is not JSON", ""}};
     } catch (const std::exception& error) {
         std::string_view what = error.what();
         if (what.starts_with("[json")) what.remove_prefix(what.find(' ') + 1);
-        return {{place, fmt::format("the file is damaged: {}", what), ""}};
+        return {{place, fmt::format("the file is corrupt: {}", what), ""}};
     }
 }
 

@@ -60,7 +60,7 @@ inline constexpr auto step_rows = [] {
         {"sync_fails"}, {"sync_fails_once"}, {"write_fails"}, {"write_fails_once"},
         {"read_fails", files, fail_write_instead},
         {"read_fails_once", files, fail_write_instead},
-        {"meta_rots", rot, "to damage unsynced data, write 'crash A garbling'"},
+        {"meta_rots", rot, "to corrupt unsynced data, write 'crash A garbling'"},
         {"log_rots", rot, wipe_instead},
         {"snapshot_rots", rot, wipe_instead},
         {"stored snapshot", snapshots, "write 'rots log' instead"},

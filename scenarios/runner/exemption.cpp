@@ -33,7 +33,7 @@ std::string remedy_for(raft::EvidenceSet missing) {
         {{votes_sent, acks_sent},
          "report each message's kind, which may be plain, and each reply's term and whether it "
          "accepts (ww_message.kind, term, accepted)"},
-        {{changes}, "report the status between two changes of members (ww_harness.report)"},
+        {{changes}, "report the status between two membership changes (ww_harness.report)"},
     };
     // A check that lacks `configurations` or `recovery` is skipped because of the Raft's design,
     // and no field can change that. For example, a Raft that uses a configuration only once it is

@@ -84,7 +84,7 @@ void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
 std::string reason_for_lacking(Feature feature, const raft::guest::Adapter& adapter) {
     const ww_raft& raft = adapter.functions();
     if (feature == Feature::replacement && adapter.supports(WW_HIDDEN_LOG))
-        return "this is a whole server, whose hidden log doesn't show when a wiped server may "
+        return "this is an end-to-end test, whose hidden log doesn't show when a wiped server may "
                "return";
     std::string reason(row_of(feature).if_lacking);
     const char* option = feature == Feature::files ? raft.files_option : nullptr;

@@ -223,7 +223,7 @@ std::string failure_lines_with(const Scenario& scenario, const RunResult& result
     text += excused_lines(result, wording) + exemption_lines(result.exemptions);
     // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
     if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")
-        text += fmt::format("  gravity: {}\n", gravity_of(first));
+        text += fmt::format("  severity: {}\n", gravity_of(first));
     if (!first.id.empty()) text += fmt::format("  id: {}\n", printable(first.id));
     if (first.signature != first.id)  // scripts for older versions look for it
         text += fmt::format("  signature: {}\n", printable(first.signature));

@@ -136,7 +136,7 @@ std::string finding_text(const Scenario& scenario, const RunResult& result) {
     std::string text =
         fmt::format("{} fails with seed {}: {}: {}: {}\n", scenario.source.file, result.seed,
                     name_of(result.verdict), finding.name, finding.sentence);
-    if (!gravity_of(finding).empty()) text += fmt::format("  gravity: {}\n", gravity_of(finding));
+    if (!gravity_of(finding).empty()) text += fmt::format("  severity: {}\n", gravity_of(finding));
     return text + fmt::format("  id: {}\n", finding.id);
 }
 
@@ -192,7 +192,7 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     if (!is_saved) return message + fmt::format("It could not be saved in {}.\n", folder);
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
     message += fmt::format("  view it with\n    whitewater view {}\n", shell_word(folder));
-    return message + fmt::format("  repeat it with\n    {}\n", origin.test_command);
+    return message + fmt::format("  reproduce it with\n    {}\n", origin.test_command);
 }
 
 std::optional<std::string> scenario_to_replay(const std::string& name) {

@@ -73,7 +73,7 @@ std::string describe_behind(const std::set<std::string>& ids, const Scenario& sc
                             const Request& test) {
     const FurtherKnownIds known(ids);
     const RunResult result = run_here(scenario, run_options());
-    return result.findings.empty() ? "a failure doesn't repeat; the code keeps state\n"
+    return result.findings.empty() ? "a failure doesn't reproduce; the code keeps state\n"
                                    : describe(scenario, result, test);
 }
 

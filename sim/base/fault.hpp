@@ -267,9 +267,9 @@ inline constexpr auto fault_rows = [] {
     using enum DiskFails::Extent;
     using enum DiskRots::Area;
     constexpr std::string_view no_clock = "no running server's clock was changed for any time";
-    constexpr std::string_view no_message = "it met no matching message";
+    constexpr std::string_view no_message = "no message matched";
     constexpr std::string_view no_read =
-        "it met no read; only a server with its own files makes any, unless it maps them";
+        "no read happened; only a server with its own files reads, and mapped files don't count";
     // clang-format off
     return std::to_array<FaultRow>({
         {"other", {}, "", "", is_instant},
@@ -300,15 +300,15 @@ inline constexpr auto fault_rows = [] {
         {"resume", Resume{}, "resume", "", repairs},
         {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40, "wipe 1 nodes"}},
 
-        {"disk_slow", DiskSlow{}, "disk", "slow by", awaits_io, "it met no sync",
+        {"disk_slow", DiskSlow{}, "disk", "slow by", awaits_io, "no sync happened",
          {"slow disk", 5, "disk {nodes} slow by {time}"}},
-        {"sync_fails", DiskFails{sync}, "disk", "fails sync", awaits_io, "it met no sync",
+        {"sync_fails", DiskFails{sync}, "disk", "fails sync", awaits_io, "no sync happened",
          {"disk error", 8, "disk {nodes} {error}"}},
-        {"write_fails", DiskFails{write}, "disk", "fails write", awaits_io, "it met no write"},
+        {"write_fails", DiskFails{write}, "disk", "fails write", awaits_io, "no write happened"},
         {"sync_fails_once", DiskFails{sync, once}, "disk", "fails sync once", acts_once,
-         "it met no sync"},
+         "no sync happened"},
         {"write_fails_once", DiskFails{write, once}, "disk", "fails write once", acts_once,
-         "it met no write"},
+         "no write happened"},
         {"disk_full", DiskFull{}, "disk", "full", awaits_io, "no file had to grow"},
         {"meta_rots", DiskRots{meta}, "disk", "rots meta", is_instant,
          "the disk didn't have two copies of the term and vote",
@@ -318,7 +318,7 @@ inline constexpr auto fault_rows = [] {
          {"rot in log", 16, "disk rots log"}, depends_on_raft},
         {"snapshot_rots", DiskRots{snapshot}, "disk", "rots snapshot", loses_disk,
          "no durable snapshot had replaced a part of the log", {}, depends_on_raft},
-        {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to mend"},
+        {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to repair"},
 
         {"clock_step", ClockStep{}, "clock", "", lasts, no_clock,
          {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}, warning},
@@ -326,21 +326,21 @@ inline constexpr auto fault_rows = [] {
          {"drift", 16, "clock drift -50%..50%"}, warning},
         {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, no_clock,
          {"freeze", 12, "clock freezes"}, warning},
-        {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to mend", {},
+        {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to repair", {},
          warning},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
         {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", awaits_io,
          "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}, warning},
         {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
-         "there was nothing to mend"},
+         "there was nothing to repair"},
         {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},
         {"kill_at", Crash{CrashStyle::killed, CrashAt{}}, "kill", "", acts_once},
         {"stop", Crash{CrashStyle::stopped}, "stop", "", is_manual},
         {"read_fails", DiskFails{read}, "disk", "fails read", awaits_io, no_read},
         {"read_fails_once", DiskFails{read, once}, "disk", "fails read once", acts_once, no_read},
-        {"end_lost", DiskRots{end}, "disk", "loses end of", loses_disk, "it met no such file"},
-        {"file_missing", DiskRots{file}, "disk", "loses file", loses_disk, "it met no such file"},
+        {"end_lost", DiskRots{end}, "disk", "loses end of", loses_disk, "no file matched"},
+        {"file_missing", DiskRots{file}, "disk", "loses file", loses_disk, "no file matched"},
     });
     // clang-format on
 }();

@@ -78,7 +78,7 @@ class BinaryReader final : public TraceParts {
         if (text.starts_with(trace_magic)) return {};
         if (trace_magic.starts_with(text)) return "the trace is cut off in its first bytes";
         if (text.starts_with(trace_magic.substr(0, 4)))
-            return "this trace was damaged by a transfer that took it for text";
+            return "this trace was corrupted by a transfer in text mode";
         return "this is not a binary trace of Whitewater";
     }
 
@@ -88,10 +88,10 @@ class BinaryReader final : public TraceParts {
         const std::uint32_t checksum = reader.u32();
         const ByteView text = reader.raw(size);
         const bool has_end = as_text(bytes_).ends_with(trace_end_mark);
-        if (!reader.ok() && has_end) return "the trace's header is damaged: its length is wrong";
+        if (!reader.ok() && has_end) return "the trace's header is corrupt: its length is wrong";
         if (!reader.ok()) return cut_off("in the middle of its header");
         if (crc32_of(text) != checksum)
-            return "the trace's header is damaged: its checksum is wrong";
+            return "the trace's header is corrupt: its checksum is wrong";
         json = as_text(text);
         return {};
     }
@@ -113,11 +113,11 @@ class BinaryReader final : public TraceParts {
         const std::uint64_t count = tail.u32();
         const std::uint32_t checksum = tail.u32();
         if (count > (left - trace_tail_size) / directory_entry_size)
-            return "the trace's directory is damaged: it is larger than the file";
+            return "the trace's directory is corrupt: it is larger than the file";
         const std::size_t size = count * directory_entry_size;
         const ByteView entries = bytes_.last(trace_tail_size + size).first(size);
         if (crc32_of(entries) != checksum)
-            return "the trace's directory is damaged: its checksum is wrong";
+            return "the trace's directory is corrupt: its checksum is wrong";
         Reader reader(entries);
         for (std::uint64_t i = 0; i < count; ++i) directory_.push_back(read_entry(reader));
         return {};
@@ -175,7 +175,7 @@ class BinaryReader final : public TraceParts {
             entry.range.events > largest_chunk)
             return fmt::format("{} does not follow the one before it", name_of_chunk(i));
         if (const Problem problem = chunk(entry); !problem.empty())
-            return fmt::format("{} is damaged: {}", name_of_chunk(i), problem);
+            return fmt::format("{} is corrupt: {}", name_of_chunk(i), problem);
         offset_ += entry.size;
         return contents_so_far();
     }

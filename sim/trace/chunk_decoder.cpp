@@ -223,7 +223,7 @@ std::string decode_chunk(ByteView columns, const ChunkRange& range, FieldState& 
     if (checkpoint != state) return "its state does not follow from the chunks before it";
     decoder.events_and_facts(state);
     decoder.texts();
-    return decoder.findings() ? decoder.problem() : "its findings are damaged";
+    return decoder.findings() ? decoder.problem() : "its findings are corrupt";
 }
 
 }  // namespace whitewater::sim

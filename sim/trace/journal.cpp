@@ -142,7 +142,7 @@ Result<Journal> read_journal(ByteView bytes, const std::string& file) {
               std::string(read_text(from))};
     if (!has_magic || !from.is_good() || !is_node(header.server) ||
         header.server.value > header.servers || header.servers > max_nodes)
-        return Diagnostic{{file}, "this is not a server's journal, or its header is damaged", ""};
+        return Diagnostic{{file}, "this is not a server's journal, or its header is corrupt", ""};
     for (;;) {
         const auto tag = static_cast<Tag>(from.byte());
         if (tag == Tag::record && read_record(from, journal.events)) continue;

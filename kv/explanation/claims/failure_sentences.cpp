@@ -16,7 +16,7 @@ std::string with_period(const std::string& text) {
 }  // namespace
 
 std::string sentence(const ViolationClaim& claim) {
-    constexpr std::array starts{"The run violated the rule", "The run violated the property",
+    constexpr std::array starts{"The run violated the invariant", "The run violated the property",
                                 "The run also violated"};
     return fmt::format("{} \"{}\": {}",
                        name_in<ViolationClaim::Place::further>(starts, claim.place),

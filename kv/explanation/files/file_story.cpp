@@ -171,8 +171,8 @@ class FileHistory {
         // then shows that the store works.
         if (has_kind(event, TraceKind::applied) && event.term == 0) note_successful_save(event.seq);
         if (event.kind == Kind::file_damaged)
-            rows_.push_back(
-                {event.seq, "was damaged: " + sim::damage_words(event, trace_.text_of(event.seq))});
+            rows_.push_back({event.seq, "was corrupted: " +
+                                            sim::damage_words(event, trace_.text_of(event.seq))});
         const bool is_restart = event.kind == Kind::boot && event.a > 1;  // `a` counts the starts
         if (is_restart) rows_.push_back({event.seq, "restarted"});
         if (event.kind != Kind::crash) return;

@@ -50,7 +50,7 @@ constexpr auto file_fate_forms = std::to_array<FileFateForms>({
      "After a failed sync, data stays readable, but later syncs skip it. "
      "So the power loss took it."},
     {"lost under POSIX", "The power loss undid that in a way that only POSIX allows."},
-    {"damaged", "The power loss damaged that."},
+    {"damaged", "The power loss corrupted that."},
 });
 
 template <class Table>

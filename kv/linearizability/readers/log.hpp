@@ -16,7 +16,7 @@
 namespace whitewater::linearizability {
 
 enum class Format : std::uint8_t {
-    json_lines,   // our own format; see tools/docs/formats.md
+    json_lines,   // our own format; see tools/docs/histories.md
     jepsen_edn,   // Jepsen's history.edn
     porcupine,    // Porcupine's test data: EDN with a :key
     etcd,         // Jepsen's history.txt or log: "INFO  jepsen.util - 0 :invoke :read nil"

@@ -103,7 +103,7 @@ Result<KeptExample> read_example(const std::string& folder) {
     if (!files.has(".")) return Diagnostic{{folder}, "there is no such folder", ""};
     if (!files.is_complete())
         return Diagnostic{{folder},
-                          fmt::format("this is no failure's folder, which has {} and {}",
+                          fmt::format("this is not a failure folder, which has {} and {}",
                                       failure_files::verdict, failure_files::scenario),
                           ""};
     KeptExample example{folder};

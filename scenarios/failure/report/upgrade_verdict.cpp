@@ -20,10 +20,13 @@ struct OwnerRow {
 constexpr auto owner_rows = [] {
     using enum UpgradeVerdict::Owner;
     return std::to_array<OwnerRow>({
-        {undecided, "undecided", "Too few runs repeat it to tell whether it needs both versions."},
+        {undecided, "undecided",
+         "Too few runs reproduce it to tell whether it needs both versions."},
         {upgrade, "upgrade", "This is a failure of the upgrade: neither version shows it alone."},
-        {old_version, "old_version", "It needs no upgrade, because the old version has it alone."},
-        {new_version, "new_version", "It needs no upgrade, because the new version has it alone."},
+        {old_version, "old_version",
+         "It needs no upgrade, because the old version also fails on its own."},
+        {new_version, "new_version",
+         "It needs no upgrade, because the new version also fails on its own."},
         {both_versions, "both_versions", "It needs no upgrade."},
     });
 }();

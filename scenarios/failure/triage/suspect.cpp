@@ -185,8 +185,8 @@ std::string evidence_for(const Suspect& suspect, const char* change, const char*
     const PairedRunCounts& pairs = suspect.pairs;
     if (suspect.attribution == Attribution::unattributed &&
         suspect.base_runs_cut_short > pairs.with_change)
-        return fmt::format(
-            "With most seeds that repeat it, {} has ended earlier in another failure.", base);
+        return fmt::format("With most seeds that reproduce it, {} hit another failure first.",
+                           base);
     if (pairs.count == 0) return "The comparison ended before it got to other seeds.";
     std::string counts =
         fmt::format("With {} more seeds, {} failed like this in {} runs, and {} in {}.",

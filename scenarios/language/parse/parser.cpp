@@ -25,8 +25,8 @@ std::string shortened(std::string message) {
 }
 
 constexpr const char* place_of_quality =
-    "'ideally' can only stand before 'expect', 'await', 'always', 'never', 'elect', or an "
-    "operation with '->'";
+    "'ideally' can only come before 'expect', 'await', 'always', 'never', 'elect', or an operation "
+    "with '->'";
 
 // Says why `ideally` can't stand before this step, and what to write instead.
 const char* why_no_quality(const Action& action) {

@@ -226,7 +226,7 @@ void FittedScenario::exempt(const Administrator& administrator,
                             std::vector<Exemption>& list) const {
     list.insert(list.end(), exemptions_.begin(), exemptions_.end());
     for (const Feature feature : administrator.avoided())
-        list.push_back(for_need(feature, "some changes of members"));
+        list.push_back(for_need(feature, "some membership changes"));
 }
 
 }  // namespace whitewater::scenarios

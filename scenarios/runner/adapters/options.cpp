@@ -29,7 +29,8 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
         mistakes.push_back(diagnostic_at(
             scenario, spot,
             fmt::format("{} has no operation '{}'{}{}",
-                        adapter == nullptr ? "our own Raft" : adapter->name(), request->operation,
+                        adapter == nullptr ? "Whitewater's own Raft" : adapter->name(),
+                        request->operation,
                         known.empty() ? ", and no other" : "; known: ", fmt::join(known, " "))));
     };
     for (const Step& step : scenario.steps) {
@@ -62,7 +63,8 @@ std::string mistake_at_restart(const Adapter* adapter, const std::string& name,
 std::string option_mistake(const Adapter* adapter, const std::string& name,
                            const std::string& value) {
     if (adapter == nullptr)
-        return fmt::format("our own Raft has no option '{}'; name the Raft that has it", name);
+        return fmt::format("Whitewater's own Raft has no option '{}'; name the Raft that has it",
+                           name);
     std::vector<std::string> names;
     for (const Option& option : adapter->options()) {
         names.push_back(option.name);

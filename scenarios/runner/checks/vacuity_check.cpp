@@ -61,7 +61,7 @@ void VacuityCheck::add_idle_clause(const ChaosRun::ClauseRecord& clause) {
     const bool was_due_often = report.expected >= expected_enough;
     if (report.injected > 0 || (clause.depends_on_raft && rules_.has_adapter) ||
         !(clause.is_too_rare || was_due_often)) {
-        idle.reason = "it met nothing to act on";
+        idle.reason = "there was nothing to act on";
         return add_idle(idle, Consequence::warning);
     }
     idle.reason = clause.is_too_rare ? "the chaos ends before its first turn"

@@ -20,7 +20,7 @@ std::optional<Exemption> exemption_for(const sim::LostDisks& lost, const kv::Mem
     if (lost.all().is_empty() || members.is_met_by(intact_despite(lost))) return {};
     std::vector<std::string> causes;
     if (!lost.wiped.is_empty()) causes.push_back("wiped: " + names_of(lost.wiped));
-    if (!lost.rotten.is_empty()) causes.push_back("rotten log: " + names_of(lost.rotten));
+    if (!lost.rotten.is_empty()) causes.push_back("corrupt log: " + names_of(lost.rotten));
     return Exemption{"void.lost_disks", void_checks,
                      fmt::format("no majority has intact disks ({})", fmt::join(causes, "; "))};
 }

@@ -119,7 +119,7 @@ const char* Administrator::operate(NodeId id, const std::string& name,
     if (!cluster_.view(id).is_up) return "is down";
     if (cluster_.world().is_paused(id)) return "is paused";
     if (!lacking_.contains(Feature::own_raft))
-        return "runs our own Raft, which declares no operations";
+        return "runs Whitewater's own Raft, which declares no operations";
     if (!seed) seed = uniform(key.with("operation").with(id.value), 1, 999);
     cluster_.emitter().emit_request(print_operation(name, name_of(id), seed),
                                     kv::RequestKind::operation, NodeSet::of(id));
@@ -253,10 +253,10 @@ std::string Administrator::obstacle(const Request& request) const {
     const auto about = [](NodeSet nodes, const char* what) {
         return name_of(nodes.lowest()) + what;
     };
-    if (cluster_.is_being_forced()) return "the forced cluster had not begun yet";
+    if (cluster_.is_being_forced()) return "quorum-loss recovery had not finished yet";
     if (const NodeSet gone = (request.who | request.learners) - cluster_.servers();
         !gone.is_empty())
-        return about(gone, " was lost when the cluster was forced; add a spare");
+        return about(gone, " was lost in quorum-loss recovery; add a spare");
     if (request.kind == Kind::transfer && !(request.who - possible_successors(cluster_)).is_empty())
         return about(request.who, " was not a voter");
     if (request.kind == Kind::promote && !(request.who - current.members()).is_empty())
@@ -294,7 +294,7 @@ std::optional<Feature> Administrator::refuse(const Request& request) {
     if (!feature) return std::nullopt;
     avoided_.insert(*feature);
     if (request.step != nullptr)
-        refusal_of_a_step_ = "a step asks for a change of members that this Raft doesn't allow";
+        refusal_of_a_step_ = "a step asks for a membership change that this Raft doesn't allow";
     return feature;
 }
 

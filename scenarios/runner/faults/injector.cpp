@@ -22,7 +22,7 @@ const char* objection(const FaultStep& step, const sim::World& world, NodeId id)
     const bool is_deliberate =
         !step.is_precaution && std::all_of(who.items.begin(), who.items.end(), is_named);
     if (std::holds_alternative<Restart>(fault) && world.is_retired(id))
-        return "was lost when the cluster was forced";
+        return "was lost in quorum-loss recovery";
     if (std::holds_alternative<DiskRestore>(fault) && !world.would_affect(id, fault))
         return "has no backup";
     if (std::holds_alternative<Crash>(fault) && !world.is_up(id)) return "is down already";
@@ -51,7 +51,7 @@ std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
                 return why;
         const auto* fails = std::get_if<DiskFails>(&on->fault);
         if (fails != nullptr && !fails->files.is_empty())
-            return "it met no such call of a file that matches " + fails->files.in_quotes();
+            return "there was no such call on a file that matches " + fails->files.in_quotes();
         const auto* slow = std::get_if<DiskSlow>(&on->fault);
         if ((slow != nullptr && slow->by.max == Duration{}) ||
             on->fault == MachineFault(ClockStep{}))

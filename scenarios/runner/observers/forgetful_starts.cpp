@@ -38,7 +38,7 @@ void note_forgetful_starts(const sim::World& world, RunResult& result) {
     for (Finding& finding : result.findings) {
         const std::string returns = describe_restarts_until(world, finding.at);
         if (returns.empty() || gravity_of(finding).empty()) continue;
-        finding.sentence += fmt::format("{} Before that, {}. Raft doesn't promise to survive this.",
+        finding.sentence += fmt::format("{} Before that, {}. That is outside Raft's fault model.",
                                         finding.sentence.ends_with('.') ? "" : ".", returns);
     }
 }

@@ -65,7 +65,7 @@ void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exem
     list.push_back(
         {"force.lost_writes",
          fmt::format("the loss of at least {} acknowledged write{}", lost, lost == 1 ? "" : "s"),
-         "a forced cluster need only keep what its survivor's disk records as committed"});
+         "quorum-loss recovery need only keep what the survivor's disk records as committed"});
 }
 
 std::string unobserved_violations(const kv::OperationTracker& operations) {

@@ -49,7 +49,7 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
         fmt::format("{} Before that, {}.", finding.sentence.ends_with('.') ? "" : ".",
                     fmt::join(clauses, ", and "));
     if (finding.name != "storage" && has_undetectable_loss(cluster))
-        finding.sentence += " That counts as a wiped disk, which Raft doesn't promise to survive.";
+        finding.sentence += " That counts as a wiped disk, which is outside Raft's fault model.";
 }
 
 }  // namespace

@@ -13,8 +13,9 @@ void StepRunner::force_cluster(NodeSet who, const Step& step) {
     const char* obstacle = cluster_.obstacle_to_force(who.lowest());
     if (who.size() > 1) obstacle = "only one server can survive";
     if (obstacle != nullptr)
-        return fail(step, {step.at, fmt::format("no cluster can be forced from {} at {}: {}",
-                                                list_of(who), to_text(now), obstacle)});
+        return fail(step,
+                    {step.at, fmt::format("quorum-loss recovery can't start from {} at {}: {}",
+                                          list_of(who), to_text(now), obstacle)});
     administrator_.give_up_for_new_cluster();
     const std::string text = print_request(Administration::Kind::force_cluster, names_of(who), {});
     const sim::Seq request =

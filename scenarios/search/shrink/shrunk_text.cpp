@@ -46,7 +46,7 @@ std::string to_text(const Shrunk& shrunk) {
 std::string cutoff_note(const Shrunk& shrunk) {
     if (shrunk.cutoff == Cutoff::none) return {};
     const char* reason = shrunk.cutoff == Cutoff::time
-                             ? "its limit of time, so another machine may get another scenario"
+                             ? "its time limit, so another machine may get another scenario"
                              : "its limit of runs and events";
     return fmt::format("Shrinking stopped after {} runs at {}. `whitewater shrink` has no limit.",
                        shrunk.runs, reason);

@@ -32,9 +32,12 @@ std::string message_for_crash(const RunningTest& test, const std::string& file) 
     std::string raft = source.is_empty() ? "" : " " + raft_words(source);
     if (source.is_empty() && !testing::name_of_raft().empty()) raft = " --raft YOUR_ADAPTER";
     return fmt::format(
-        "\nThe process has died in {}.\n"
-        "  run its steps so far, and explain the crash, with\n    whitewater run {}{}\n"
-        "  repeat the test with\n    {}\n",
+        "\n"
+        "The process has died in {}.\n"
+        "  run its steps so far, and explain the crash, with\n"
+        "    whitewater run {}{}\n"
+        "  rerun the test with\n"
+        "    {}\n",
         test.name, scenarios::shell_word(file), raft,
         testing::command_of_cases(test.rapidcheck_params));
 }
@@ -147,13 +150,12 @@ class PropertySearch::State {
         if (test_.rapidcheck_params.find("reproduce=") != std::string::npos) return {};
         for (const auto& [description, goal] : shared_.goals)
             if (!goal.is_reached)
-                return {
-                    Objection::Kind::failure,
-                    fmt::format(
-                        "sometimes \"{}\" was true in none of {} cases\n  repeat it with\n    {}",
-                        printable(description), runs.runs,
-                        testing::command_of_cases(test_.rapidcheck_params)),
-                    goal.caller.file, goal.caller.line};
+                return {Objection::Kind::failure,
+                        fmt::format("sometimes \"{}\" was true in none of {} cases\n  reproduce it "
+                                    "with\n    {}",
+                                    printable(description), runs.runs,
+                                    testing::command_of_cases(test_.rapidcheck_params)),
+                        goal.caller.file, goal.caller.line};
         return {};
     }
 

@@ -126,7 +126,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         pass_on_output(*outcome, options.guest.get());
         // With `has_slept`, the pool has already repeated the seed, and this is the second try.
         if (outcome->has_slept && !outcome->death)
-            print_about_run(campaign, run, "slept for seconds, but not when it was repeated");
+            print_about_run(campaign, run, "slept for seconds, but not when it was rerun");
         ScenarioAnswer answer =
             outcome->death
                 ? answer_up_to_death(campaign.scenario_of(run), *outcome, options, campaign.reach)

@@ -64,17 +64,17 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                     options.guest ? " " + options.guest->option() : "");
     if (pipeline.unshrunk() > 0 && !options.is_interrupted())
         print_err(
-            "the time is up, so {} of the failures aren't shrunk; to shrink them, run\n  {}\n",
+            "time ran out before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
             pipeline.unshrunk(), resume_command);
     // An incomplete search shrinks no further examples, because --resume groups its runs again.
     const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
     summary.list_causes(listed_causes(pipeline.find_causes(has_time), summary));
     if (!search.is_complete())
         summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
-                               "go on with --resume");
+                               "continue with --resume");
 
     Digest digest = summary.digest();
-    if (!search.is_complete()) digest.next = next_step("go on", resume_command);
+    if (!search.is_complete()) digest.next = next_step("resume the search", resume_command);
     if (options.has_coverage && counts_statements(options))
         add_coverage(*options.guest, folder, digest);
     if (options.has_coverage) digest.notes.push_back(search.situations().text());

@@ -114,7 +114,7 @@ std::string difference(const Plan& a, const Plan& b) {
     if (a.raft != b.raft) return b.raft.empty() ? "another Raft" : "another Raft, " + b.raft;
     if (a.scenarios != b.scenarios || a.is_swarm != b.is_swarm) return "other scenarios";
     if (a.seeds != b.seeds) return "other seeds";
-    if (a.shard.count != b.shard.count) return "another number of shards";
+    if (a.shard.count != b.shard.count) return "a different number of shards";
     if (a.options != b.options || a.has_planned_failure != b.has_planned_failure)
         return "other options";
     return {};

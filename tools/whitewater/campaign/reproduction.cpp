@@ -69,7 +69,7 @@ std::string next_step(std::string_view purpose, const std::string& command) {
 // The command may end with a comment, so the option follows its first two words.
 std::string next_step_to_explain(std::string command) {
     command.insert(command.find(' ', command.find(' ') + 1), " --explain");
-    return next_step("read how it happened", command);
+    return next_step("see how it happened", command);
 }
 
 }  // namespace whitewater::tools

@@ -81,7 +81,7 @@ class Runner final : RunSource {
         if (options_.scenarios.size() == 1 && !options_.verbose)
             std::erase_if(digest.failures, has_no_news);
         if (options_.twice && digest.verdict == Verdict::passed)
-            digest.totals += "; each repeated exactly";
+            digest.totals += "; each run was deterministic";
         if (prints_only_summary() && !options_.json && digest.failed > 0 &&
             !digest.failures.front().command.empty())
             digest.next = next_step_to_explain(digest.failures.front().command);
@@ -247,7 +247,7 @@ class Runner final : RunSource {
         if (is_first || rule.empty() || options_.verbose || options_.explain)
             return files_.print_failure(current_, to_print(result), reproduction(result));
         const std::string account =
-            fmt::format("  It begins with the same broken rule as seed {}.\n", first->second);
+            fmt::format("  It first violates the same invariant as seed {}.\n", first->second);
         print_wrapped(
             failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
     }

@@ -144,8 +144,8 @@ RunResult Summary::judge_whole_campaign() const {
     if (has_ended_early_ && result.findings.empty())
         result.findings.push_back(
             make_finding(Verdict::undecided, "campaign.unfinished",
-                         "a shard stopped at a budget that all shards together "
-                         "keep; search again without --fail-fast"));
+                         "a shard stopped at an exceeded budget, but the combined shards are "
+                         "within it; search again without --fail-fast"));
     const RunResult vacuity = judge_vacuity(total_, plan_.options.known);
     result.findings.insert(result.findings.end(), vacuity.findings.begin(), vacuity.findings.end());
     result.exemptions.insert(result.exemptions.end(), vacuity.exemptions.begin(),
@@ -172,9 +172,11 @@ void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
         if (!is_always_vacuous) continue;
         const auto& vacuous = found->second;
         problems.push_back(
-            {make_finding(Verdict::vacuous, "campaign.always_vacuous",
-                          fmt::format("no run tested all that it asks for; with seed {}: {}",
-                                      vacuous.first.seed, vacuous.example.reason)),
+            {make_finding(
+                 Verdict::vacuous, "campaign.always_vacuous",
+                 fmt::format(
+                     "no run exercised everything that the scenario asks for; with seed {}: {}",
+                     vacuous.first.seed, vacuous.example.reason)),
              i,
              {command_to_repeat(plan_, vacuous.first)}});
     }

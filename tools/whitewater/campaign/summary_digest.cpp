@@ -51,15 +51,16 @@ ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::strin
 void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::string>& notes) {
     const auto halts = tally.exemptions.find("halted.damage");
     if (halts == tally.exemptions.end()) return;
-    notes.push_back(fmt::format("a damaged server halted in {}, which is no failure; first {}",
-                                counted(halts->second.runs, "run"), halts->second.example.what));
+    notes.push_back(
+        fmt::format("a server with corrupt files halted in {}, which is allowed; first {}",
+                    counted(halts->second.runs, "run"), halts->second.example.what));
 }
 
 void add_lost_writes(const scenarios::Tally& tally, std::vector<std::string>& notes) {
     const auto losses = tally.exemptions.find("force.lost_writes");
     if (losses == tally.exemptions.end()) return;
     notes.push_back(
-        fmt::format("a forced cluster lost writes in {}, which alone is no failure; first {}",
+        fmt::format("quorum-loss recovery lost writes in {}, which is allowed; first {}",
                     counted(losses->second.runs, "run"), losses->second.example.what));
 }
 

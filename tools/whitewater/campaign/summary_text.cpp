@@ -42,13 +42,12 @@ std::string seed_of(RunId run) {
 // The next two functions return the line for a relaxed check, or for advice, that concerns the
 // whole campaign.
 std::string line_for(const scenarios::Exemption& exemption) {
-    return printable(fmt::format("exempt in all runs together: {}: {}, because {}", exemption.id,
+    return printable(fmt::format("exempt across all runs: {}: {}, because {}", exemption.id,
                                  exemption.what, exemption.reason)) +
            "\n";
 }
 std::string line_for(const scenarios::Finding& advice) {
-    return printable(
-               fmt::format("advice on all runs together: {}: {}", advice.id, advice.sentence)) +
+    return printable(fmt::format("advice across all runs: {}: {}", advice.id, advice.sentence)) +
            "\n";
 }
 
@@ -121,7 +120,7 @@ std::string Summary::details_of_search() const {
     if (unjudged.size() > most_names)
         unjudged = {fmt::format("{} of {}", unjudged.size(), budgets_.size())};
     return list_line("faults that took effect", faults) +
-           fmt::format("operations that were answered: {}\n", total_.answered) +
+           fmt::format("operations answered: {}\n", total_.answered) +
            list_line("budgets with too few cases to judge", unjudged);
 }
 
@@ -136,7 +135,8 @@ std::string Summary::details() const {
     text += coverage_and_advice(total_, name);
     for (const scenarios::Finding& advice : together.advice) text += line_for(advice);
     if (!together.advice.empty() || !total_.advice.empty())
-        text += "  advice breaks no promise of Raft, and fails only with --fail-on advice\n";
+        text +=
+            "  advice violates none of Raft's guarantees, and fails only with --fail-on advice\n";
     return text + left_out_lines(plan_);
 }
 

@@ -48,14 +48,14 @@ constexpr DeclarableFeature declarable_features[] = {
      .needs = "snapshots"},
     {.name = "membership",
      .flag = WW_SUPPORTS_MEMBERSHIP,
-     .noun = "changes of members",
+     .noun = "membership changes",
      .fact = "no member was added or removed",
      .scenario = "with 'nodes 3', 'spares 1', and 'add n4'",
      .if_asked = "check that it passes each change on, and that its status has the new members"},
     {.name = "transfers",
      .flag = WW_SUPPORTS_TRANSFER,
-     .noun = "transfers of leadership",
-     .fact = "no transfer of leadership succeeded",
+     .noun = "leadership transfers",
+     .fact = "no leadership transfer succeeded",
      .scenario = "with 'transfer leadership to n2'",
      .if_asked = "check that it passes the request on, or run more seeds"},
     {.name = "reads",
@@ -92,7 +92,7 @@ constexpr DeclarableFeature declarable_features[] = {
      .needs = "reads"},
     {.name = used::follower_reads,
      .flag = WW_SUPPORTS_FOLLOWER_READS,
-     .noun = "reads at followers",
+     .noun = "follower reads",
      .fact = "no read was served by a follower",
      .scenario = "with 'raft follower-reads on' and a load",
      .needs = "reads"},
@@ -216,7 +216,7 @@ class UntriedList {
     // Only a search flips bits by itself. A written `rots` that meets nothing has its own warning.
     void add_if_unmatched(std::string_view field) {
         if (!evidence_.is_swarm || !has_worked(used::files) || !is_untried(field)) return;
-        list_.push_back({std::string(field), fmt::format("rot in {}", field),
+        list_.push_back({std::string(field), fmt::format("corruption of {}", field),
                          fmt::format("no server was seen to restart with a file that matches {}; "
                                      "check that pattern, or run more seeds",
                                      field)});

@@ -204,8 +204,9 @@ int check_command(const std::vector<std::string>& words) {
     if (!inputs.logs.files.empty())
         worst.note(check_server_logs(inputs.logs, fail_on.value_or(raft::Gravity::hazard), format));
     if (options.is_one_of_several && !options.json)
-        print_out("The {} histories were judged apart. If they are from one run, add --together.\n",
-                  histories);
+        print_out(
+            "The {} histories were checked separately. If they are from one run, add --together.\n",
+            histories);
     return exit_code(worst.verdict());
 }
 

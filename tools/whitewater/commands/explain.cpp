@@ -89,7 +89,7 @@ std::string paragraphs_of(const GlossaryEntry& entry) {
     add("What it means", entry.meaning);
     add("Why it matters", entry.importance);
     add("What to do", entry.remedy);
-    add("A planted bug that breaks " + entry.check, closest_example(entry));
+    add("A planted bug that violates " + entry.check, closest_example(entry));
     add("See also", fmt::format("{}", fmt::join(entry.related, ", ")));
     return text;
 }
@@ -147,7 +147,7 @@ int explain_command(const std::vector<std::string>& words) {
         if (word.find('/') != std::string::npos)
             hint = word.starts_with('@')
                        ? "to read a scenario, use 'whitewater format NAME'"
-                       : "for a failure's folder, use 'whitewater replay FOLDER --explain'";
+                       : "for a failure folder, use 'whitewater replay FOLDER --explain'";
         return report_errors(
             {about("whitewater explain", fmt::format("unknown word '{}'; {}", word, hint))});
     }

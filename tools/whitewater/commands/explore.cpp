@@ -105,8 +105,9 @@ std::vector<Diagnostic> fit_to_folder(const Parsed& parsed, Plan& plan) {
         const CampaignFolder folder(text_of(parsed, "resume"));
         if (folder.has_plan() || plan.scenarios.empty()) return folder.complete(plan);
     } else if (parsed.has("out") && CampaignFolder(text_of(parsed, "out")).has_plan()) {
-        return {about(text_of(parsed, "out"),
-                      "this folder has a search; go on with --resume, or name another folder")};
+        return {about(
+            text_of(parsed, "out"),
+            "this folder already has a search; continue it with --resume, or name another folder")};
     }
     if (!plan.seeds && !plan.lasting) plan.lasting = seconds(60);
     return {};

@@ -28,7 +28,7 @@ std::optional<Diagnostic> path_conflict(const fs::path& file) {
         if (fs::exists(fs::symlink_status(path, none)) &&
             (path == file || !fs::is_directory(path, none)))
             return about(path,
-                         "it exists already, so nothing was written; to start over, move it away");
+                         "it already exists, so nothing was written; to start over, move it away");
     return std::nullopt;
 }
 
@@ -88,10 +88,12 @@ bool try_build() {
 }
 
 void print_failed_build(const init::NewProject& project) {
-    print_wrapped(fmt::format(
-        "\n{}\n\nThe build failed, so nothing can be tested yet. Fix what it reports above. Keep "
-        "the files that were written, because each test repeats the build.\n",
-        project.about));
+    print_wrapped(
+        fmt::format("\n"
+                    "{}\n\n"
+                    "The build failed, so nothing can be tested yet. Fix the errors above. Keep "
+                    "the files that were written, because each test reruns the build.\n",
+                    project.about));
 }
 
 void print_next_steps(const init::NewProject& project) {
@@ -123,8 +125,8 @@ int init_command(const std::vector<std::string>& words) {
         .needs_file = false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())
-        return report_errors(
-            {about(parsed.files.front(), "init takes no names; run it in your project's folder")});
+        return report_errors({about(parsed.files.front(),
+                                    "init takes no arguments; run it in your project's folder")});
 
     const Result<init::NewProject> project = plan_for_options(parsed);
     if (!project) return report_errors(project.errors());

@@ -67,7 +67,7 @@ Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths
     }
     if (found.folders.empty()) {
         for (Diagnostic& skipped : found.skipped)
-            skipped.message = "this is no search's folder: " + skipped.message;
+            skipped.message = "this is not a search folder: " + skipped.message;
         return found.skipped;
     }
     for (const Diagnostic& skipped : found.skipped)

@@ -79,12 +79,12 @@ std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seed
     const bool is_number = !parsed.files.empty() && scenarios::read_count(parsed.files[0]).value &&
                            !std::filesystem::exists(parsed.files[0]);
     if ((parsed.files.empty() || is_number) && !seed)
-        return {about("whitewater replay", "name a failure's folder or a trace, or add --seed N")};
+        return {about("whitewater replay", "name a failure folder or a trace, or add --seed N")};
     if (seed && seed->first != seed->last)
         return {about("--seed", "name one seed; for many, use 'whitewater test --seeds A..B'")};
     const FailureFolder folder(parsed.files.empty() ? "" : parsed.files.front());
     if (seed && !parsed.files.empty() && folder.is_complete())
-        return {about("--seed", "a failure's folder has its own seed; name a scenario in it")};
+        return {about("--seed", "a failure folder has its own seed; name a scenario in it")};
     return output_errors(parsed.files.empty() ? std::vector<std::string>() : folder.originals(),
                          outputs_given(parsed, {"html", "trace"}));
 }
@@ -107,7 +107,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
         parsed.has("original") ? found : shrunk_form(found.value(), options.setup);
     if (!shrunk) return report_errors(shrunk.errors());
     if (has_base && found.value().folder.empty())
-        return report_errors({about("--base", "needs the folder of a failure")});
+        return report_errors({about("--base", "needs a failure folder")});
     if (const auto error = error_for_property(found.value().saved, found.value().folder);
         error && has_base)
         return report_errors({*error});

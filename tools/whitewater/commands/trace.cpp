@@ -115,7 +115,7 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
     if (format == "history" &&
         std::any_of(trace.records.begin(), trace.records.end(), kv::is_request_to_force))
         remark =
-            "a forced cluster may lose writes, which a history can't express; check the trace "
+            "quorum-loss recovery may lose writes, which a history can't express; check the trace "
             "instead\n";
     if (format == "history") return write_history(trace, options.file, out);
     if (format == "jsonl") {

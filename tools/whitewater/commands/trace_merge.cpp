@@ -113,7 +113,7 @@ int trace_merge_command(const Words& words) {
     if (write_file(output, as_text(sim::to_binary(trace))))
         print_out(
             "wrote {0}: {1} events from {2} journals\n"
-            "judge it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",
+            "check it with 'whitewater check {0}', and replay it with 'whitewater view {0}'\n",
             output, trace.records.size(), names.value().size());
     return 0;
 }

@@ -43,7 +43,8 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     };
     if (std::any_of(triage_.failures().begin(), triage_.failures().end(), is_old_one_like_it))
         notes.emplace_back(
-            "The base fails like this in other runs, so the change may only lead to an old bug.");
+            "The base fails like this in other runs, so the change may only expose a pre-existing "
+            "bug.");
     entry.notes.insert(entry.notes.begin(), notes.begin(), notes.end());
 }
 
@@ -118,7 +119,7 @@ std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
     const std::uint64_t repeated = passed.repeated + failed.repeated;
     const std::uint64_t altered = passed.altered + failed.altered;
     const std::string runs =
-        counted(repeated, "run") + (repeated < digest.runs ? " that the base has repeated" : "");
+        counted(repeated, "run") + (repeated < digest.runs ? " rerun on the base" : "");
     // The base repeats no run with a known failure, and the change may have altered just those.
     const bool has_known = summary_.total().exemptions.contains("kept.known_cause");
     if (altered > 0 || has_known || repeated == 0)
@@ -178,7 +179,7 @@ void ChangeSummary::add_effects(Digest& digest) const {
     if (!plan_.options.is_interrupted()) notes.push_back(changed_runs_text(digest));
     if (const std::set<std::string> harm = likely_harm(); !harm.empty())
         notes.push_back(
-            fmt::format("warning: the change may have brought harm: {}", fmt::join(harm, ", ")));
+            fmt::format("warning: the change may have introduced harm: {}", fmt::join(harm, ", ")));
     // `in_place_of` is the base that the user has named, if an older commit had to replace it.
     if (!plan_.base.in_place_of.empty())
         notes.push_back(

@@ -150,7 +150,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         print_out("{} already has this failure\n", home);
     }
     if (is_known)
-        print_out("it is known by line {} of {}, which stays as it is\n",
+        print_out("line {} of {} already marks it as known, and is unchanged\n",
                   earlier->entry->failure.place.line, project.file);
     else if (!adds_entry)
         print_out("'whitewater test' fails whenever it happens; --known REASON accepts it\n");

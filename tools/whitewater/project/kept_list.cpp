@@ -72,7 +72,8 @@ std::vector<ListedFailure> KeptList::listed() const {
             entry.status = Status::is_new;
             entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
         } else if (entry.status == Status::known && !still_fails) {
-            entry.notes.emplace_back("Nothing shows if it is gone: none of its runs got that far.");
+            entry.notes.emplace_back(
+                "It is unknown whether it is gone, because none of its runs got that far.");
         }
         add_other_ids_and_scenarios(covered.ids, covered.scenarios, plan_, entry);
         // The reruns of a kept failure count as a scenario that is named after its folder.

@@ -54,7 +54,7 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     if (project.build) {
         print_err_lines(project.build.text + "\n");
         if (const BuildOutcome build = run_build(project.build.text, folder); !build)
-            return {project.build.mistake("this command has failed" + build.places_text())};
+            return {project.build.mistake("this command failed" + build.places_text())};
     }
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);

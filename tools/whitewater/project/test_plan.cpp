@@ -154,8 +154,8 @@ class TestPlanner {
         take(scenarios::read_small_file(baseline_file), text);
         if (errors_.empty()) take(Baseline::parse(text, baseline_file), plan_.baseline);
         if (errors_.empty() && plan_.saves_baseline && plan_.baseline->is_edited())
-            errors_.push_back(about(
-                baseline_file, "somebody has edited this file; to replace it, remove it first"));
+            errors_.push_back(
+                about(baseline_file, "this file has been edited; to replace it, remove it first"));
     }
 
     bool has_base() const { return base_ && base_.text != no_base; }
@@ -186,7 +186,7 @@ class TestPlanner {
     void summarize_failed_build(const char* version, const Diagnostic& error) const {
         if (!errors_in_outputs(parsed_, plan_).empty()) return;
         Digest digest{.title = fmt::format("{}: {}", error.place.file, error.message),
-                      .notes = {"the log of the job has the output of the build"},
+                      .notes = {"the build's output is in the job's log"},
                       .verdict = scenarios::Verdict::usage,
                       .totals = fmt::format("{} can't be built or loaded; 0 runs", version)};
         if (project_.raft.text.starts_with('@') && project_.source)

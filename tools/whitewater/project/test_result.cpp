@@ -58,7 +58,7 @@ void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) 
     if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
     if (scenarios::is_course_lab(guest->raft())) return;
     digest.notes.emplace_back(
-        "to fail only for what a change brings, add a base, such as --base HEAD^");
+        "to fail only on what a change introduces, add a base, such as --base HEAD^");
 }
 
 // Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
@@ -106,7 +106,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
         if (failure.status == Status::is_new &&
             failure.finding.verdict != scenarios::Verdict::usage)
             digest.next =
-                next_step("mend it, or accept it for now",
+                next_step("fix it, or mark it as known",
                           "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
         if (failure.status == Status::gone)
             digest.next = fmt::format("next, remove the [[known]] entry for {}; keep its folder\n",
@@ -116,7 +116,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     const std::string compared =
         plan.options.base == nullptr
             ? ""
-            : fmt::format("{} unattributed, {} old, ", counts[Status::unattributed],
+            : fmt::format("{} inconclusive, {} pre-existing, ", counts[Status::unattributed],
                           counts[Status::old]);
     const std::string since = plan.base.in_place_of.empty() ? "" : " since " + plan.base.name;
     digest.totals =
@@ -136,7 +136,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
 int run_test(const TestPlan& plan, CampaignFolder& folder) {
     // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
-        print_err("drew fresh seeds from {}\n", plan.search.seeds->first);
+        print_err("using fresh seeds from {}\n", plan.search.seeds->first);
     TestRuns runs(plan, folder);
     if (const auto code = runs.run_all()) return *code;
     if (plan.saves_baseline && !plan.options.is_interrupted()) {
@@ -157,7 +157,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_unattributed))
         summary.add_problem(scenarios::make_finding(
             scenarios::Verdict::undecided, "campaign.unattributed",
-            "it is open whether the base has all failures, and --fail-unattributed asks for that"));
+            "a comparison with the base was inconclusive, and --fail-unattributed is set"));
 
     Digest digest = summary.digest();
     explain_known_words(plan, digest.failures);

@@ -109,7 +109,7 @@ std::optional<int> TestRuns::run_all() {
     retry_kept();
     if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
     if (test_.searches && folder_.has_results())
-        print_err("the runs that {} has logged aren't repeated\n", folder_.path());
+        print_err("the runs that {} has logged aren't rerun\n", folder_.path());
     if (test_.searches && !is_interrupted())
         if (const auto code = search.run(search_.task(), *this)) return code;
     if (versions_ != nullptr) finish_comparison();
@@ -118,7 +118,7 @@ std::optional<int> TestRuns::run_all() {
         pipeline_.summary().note_early_end(scenarios::Verdict::interrupted,
                                            "the test was interrupted");
     else if (test_.searches && !search.is_complete())
-        pipeline_.summary().note_early_end(scenarios::Verdict::undecided, "go on with --resume");
+        pipeline_.summary().note_early_end(scenarios::Verdict::undecided, "continue with --resume");
     return std::nullopt;
 }
 

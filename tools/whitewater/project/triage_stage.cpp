@@ -25,7 +25,8 @@ scenarios::RunOfChange run_for_triage(const RunRecord& record) {
 scenarios::Exemption excuse_for(const FailedRun& failed, Attribution attribution) {
     if (attribution == Attribution::old)
         return {"base.old", failed.finding.id, "the base has it, too"};
-    return {"base.unattributed", failed.finding.id, "it is open whether the base has it"};
+    return {"base.unattributed", failed.finding.id,
+            "the comparison with the base was inconclusive"};
 }
 
 }  // namespace

@@ -85,8 +85,7 @@ const char* advice_for(std::string_view text) {
         return "a table; a history needs a header such as client,op,key,value,start,end, or "
                "--field op=NAME. A server's log must be JSON or logfmt";
     return "plain text, without an election of etcd's raft, hashicorp/raft, raft-rs, or KRaft; "
-           "leave "
-           "it out, or log the events that tools/docs/formats.md lists";
+           "leave it out, or log the events that tools/docs/histories.md lists";
 }
 
 // Returns the error for a file in no known format. If a history begins within its first 20 lines,
@@ -100,7 +99,7 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
         const std::string_view next = text.substr(0, text.find('\n'));
         if ((has_call(next) || has_operation(next)) && is_history(next))
             return {{file, 1, 0, 1},
-                    fmt::format("this is no event; remove all before line {}", line + 1),
+                    fmt::format("this is not an event; remove all before line {}", line + 1),
                     ""};
     }
     return about(

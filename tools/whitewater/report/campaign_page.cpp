@@ -134,7 +134,8 @@ class FindingList {
                 filters += filter(kind_names[i], count);
         if (left_out_ == 0) return filters + list_;
         return fmt::format(
-            "{}{}<p>{} more findings don't fit on this page. The printed report has all.</p>\n",
+            "{}{}<p>{} more findings don't fit on this page. The printed summary lists them "
+            "all.</p>\n",
             filters, list_, left_out_);
     }
 
@@ -188,12 +189,13 @@ class FindingList {
         if (has_details)
             add_failure_details(*details);
         else if (!finding.folder.empty())
-            list_ +=
-                fmt::format("<p>Its story is in <code>{}</code>.</p>", html_of(finding.folder));
-        list_ += finding.command.empty()
-                     ? "<p class=\"quiet\">No single run shows this.</p>"
-                     : fmt::format("<h3>Repeat the first run</h3><pre class=\"command\">{}</pre>",
-                                   html_of(finding.command));
+            list_ += fmt::format("<p>Its explanation is in <code>{}</code>.</p>",
+                                 html_of(finding.folder));
+        list_ +=
+            finding.command.empty()
+                ? "<p class=\"quiet\">No single run shows this.</p>"
+                : fmt::format("<h3>Reproduce the first failure</h3><pre class=\"command\">{}</pre>",
+                              html_of(finding.command));
         list_ += "</div></details>\n";
     }
 
@@ -270,7 +272,8 @@ std::string to_html(const CampaignPage& page, const DetailsSource& details_in) {
     for (const CampaignPage::Coverage& coverage : page.coverage) html += section_of(coverage);
     if (!page.exemptions.empty())
         html += fmt::format(
-            "<section><h2>What didn't count</h2><div class=\"panel\">{}</div></section>\n",
+            "<section><h2>Exemptions and skipped scenarios</h2><div "
+            "class=\"panel\">{}</div></section>\n",
             group_of("other", "Exempt", page.exemptions));
     return html + "</main>\n</html>\n";
 }

@@ -109,7 +109,8 @@ std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
 
 std::string label_of(const ListedFailure& failure) {
     if (failure.fails() && failure.sums_up_others()) return "FAIL";
-    constexpr std::array labels = {"FAIL", "NEW", "unattributed", "old", "known", "gone", "fixed"};
+    constexpr std::array labels = {"FAIL",  "NEW",  "inconclusive", "pre-existing",
+                                   "known", "gone", "fixed"};
     return labels[static_cast<std::size_t>(failure.status)];
 }
 
@@ -185,7 +186,7 @@ std::vector<std::string> facts_about(const ListedFailure& failure, Length length
     // Never cut, because any of these may be as grave as a lost write.
     add("It also fails: ", failure.other_ids, Length::complete);
     add("Also in: ", failure.other_scenarios, length);
-    if (length == Length::complete) add("Advice on the same rule: ", failure.advice, length);
+    if (length == Length::complete) add("Advice on the same invariant: ", failure.advice, length);
     for (const std::string& sentence : resemblance_sentences(failure)) facts.push_back(sentence);
     return facts;
 }

@@ -113,7 +113,7 @@ Urgency urgency_of(const scenarios::Finding& finding);
 // Returns the failures sorted by their status, and then by their urgency.
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
 
-// Returns "FAIL", "NEW", "unattributed", "old", "known", "gone", or "fixed".
+// Returns "FAIL", "NEW", "inconclusive", "pre-existing", "known", "gone", or "fixed".
 std::string label_of(const ListedFailure& failure);
 // Returns the failure's common name, such as "stale read". For an ID from --known, returns that ID.
 std::string title_of(const ListedFailure& failure);

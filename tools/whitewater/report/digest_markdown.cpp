@@ -74,7 +74,7 @@ std::string markdown_section(const ListedFailure& failure) {
     for (const std::string& fact : facts_about(without_links, Length::complete))
         text += "- " + markdown_escaped(fact) + "\n";
     for (const SimilarBug& bug : failure.resembles) text += "- " + markdown_sentence(bug) + "\n";
-    if (!failure.folder.empty()) text += markdown_line("Its folder: " + failure.folder);
+    if (!failure.folder.empty()) text += markdown_line("Failure folder: " + failure.folder);
     text += markdown_line(failure.command);
     for (const std::string& note : failure.notes) text += markdown_line(note);
     return text;
@@ -95,8 +95,8 @@ std::string join_within_limit(const std::vector<std::string>& parts, std::size_t
     std::string text;
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (text.size() + parts[i].size() > share)
-            return fmt::format("{}\n{} more don't fit here. The printed summary has all.\n", text,
-                               parts.size() - i);
+            return fmt::format("{}\n{} more don't fit here. The printed summary lists them all.\n",
+                               text, parts.size() - i);
         text += parts[i];
     }
     return text;
@@ -118,7 +118,7 @@ std::string to_markdown(const Digest& digest) {
     }
     std::vector<std::string> notes;
     if (const std::string old = old_failures_line(digest.failures); !old.empty())
-        notes.push_back(markdown_line("old, because the base has it, too: " + old));
+        notes.push_back(markdown_line("pre-existing (the base fails, too): " + old));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
     for (const std::string& line : untried_lines(digest, Length::complete))
         notes.push_back(markdown_line(line));

@@ -15,8 +15,9 @@ namespace whitewater::tools {
 
 namespace {
 
-constexpr std::size_t label_width = 7;
-constexpr std::size_t text_width = 80 - label_width;
+constexpr std::size_t short_label_width = 7;
+constexpr std::size_t long_label_width = 13;  // for "pre-existing" and "inconclusive"
+constexpr std::size_t line_width = 80;
 
 // Merges the entries for the IDs of --known into one, if there are more than five. They have no
 // reason to show, so one line each would only take room.
@@ -33,9 +34,9 @@ std::vector<ListedFailure> with_known_ids_merged(std::vector<ListedFailure> fail
     if (ids.size() <= few) return failures;
     std::erase_if(failures, is_known_by_id);
     failures.push_back({ListedFailure::Status::known});
-    constexpr std::size_t room_for_count = 15;  // for the words before the IDs
-    failures.back().finding.id = fmt::format("{} failures: {}", ids.size(),
-                                             abbreviated_list(ids, text_width - room_for_count));
+    constexpr std::size_t room = line_width - short_label_width - 15;  // 15 for "N failures: "
+    failures.back().finding.id =
+        fmt::format("{} failures: {}", ids.size(), abbreviated_list(ids, room));
     return failures;
 }
 
@@ -52,7 +53,11 @@ class DigestText {
             worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         // The first old failure prints this line and empties it. add() then ignores the empty text.
         std::string old_failures = old_failures_line(failures);
+        const bool has_old = !old_failures.empty();
         for (const ListedFailure& failure : failures) {
+            // Single lines follow each other without a gap, so they share the column of the label.
+            const bool is_wide = failure.needs_attention() ? !failure.fails() : has_old;
+            label_width_ = is_wide ? long_label_width : short_label_width;
             if (failure.needs_attention() || !is_brief())
                 add_paragraph(failure);
             else if (failure.status == ListedFailure::Status::old)
@@ -74,15 +79,16 @@ class DigestText {
     // later, with backslashes, so that they can still be pasted.
     void add(const std::string& words, const std::string& label = "") {
         if (words.empty()) return;
-        const std::string line = fmt::format("{:<{}} {}", label, label_width - 1, printable(words));
-        const bool stays_whole = columns_ <= label_width || words.starts_with("whitewater ");
-        text_ += (stays_whole ? line : wrapped(line, columns_, label_width)) + "\n";
+        const std::string line =
+            fmt::format("{:<{}} {}", label, label_width_ - 1, printable(words));
+        const bool stays_whole = columns_ <= label_width_ || words.starts_with("whitewater ");
+        text_ += (stays_whole ? line : wrapped(line, columns_, label_width_)) + "\n";
     }
 
     // Appends words that are wrapped as an explanation is, also in a pipe.
     void add_prose(const std::string& words) {
-        const std::string line = std::string(label_width, ' ') + printable(words);
-        text_ += wrapped(line, explanation_columns(), label_width) + "\n";
+        const std::string line = std::string(label_width_, ' ') + printable(words);
+        text_ += wrapped(line, explanation_columns(), label_width_) + "\n";
     }
 
     static std::string in_runs(const ListedFailure& failure) {
@@ -94,7 +100,8 @@ class DigestText {
         const std::string title = title_of(failure);
         const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
-        add(scenarios::cut_at_word(words, text_width - runs.size()) + runs, label_of(failure));
+        add(scenarios::cut_at_word(words, line_width - label_width_ - runs.size()) + runs,
+            label_of(failure));
         for (const std::string& fact :
              facts_about({.other_ids = failure.other_ids, .resembles = failure.resembles}, length_))
             add(fact);
@@ -113,7 +120,7 @@ class DigestText {
         if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
             runs += (runs.empty() ? "first with " : ", first with ") + failure.first_run;
         const std::string whole = runs.empty() ? name : name + ", " + runs;
-        if (runs.empty() || columns_ == 0 || label_width + whole.size() <= columns_)
+        if (runs.empty() || columns_ == 0 || label_width_ + whole.size() <= columns_)
             return add(whole, label_of(failure));
         add(name + ",", label_of(failure));
         add(runs);
@@ -134,7 +141,7 @@ class DigestText {
     void add_block(const std::string& lines) {
         for (const std::string_view line : lines_of(lines))
             if (!line.empty())
-                text_ += fmt::format("{:<{}}{}\n", "", label_width + 2, printable(line));
+                text_ += fmt::format("{:<{}}{}\n", "", label_width_ + 2, printable(line));
     }
 
     // Appends the short explanation of the run in the failure's folder, and its shrunk scenario.
@@ -150,13 +157,13 @@ class DigestText {
             add(is_brief() && has_more ? summary_opening(failure.finding)
                                        : failure.finding.sentence);
         if (!failure.was_printed && saved.opening)
-            text_ += to_text(*saved.opening, label_width, explanation_columns());
+            text_ += to_text(*saved.opening, label_width_, explanation_columns());
         if (!saved.shrunk_scenario.empty()) add("The shrunk scenario:");
         add_block(saved.shrunk_scenario);
     }
 
     std::size_t explanation_columns() const {
-        if (columns_ <= label_width) return scenarios::explanation_columns;
+        if (columns_ <= label_width_) return scenarios::explanation_columns;
         return std::min(columns_, scenarios::explanation_columns);
     }
 
@@ -184,6 +191,7 @@ class DigestText {
 
     Length length_;
     std::size_t columns_;
+    std::size_t label_width_ = short_label_width;
     std::string text_;
 };
 

@@ -116,12 +116,12 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
         }
         if (result != LIBDEFLATE_INSUFFICIENT_SPACE)
             return about(name,
-                         "this gzip file is damaged or was cut off; unless it is a trace, pipe "
-                         "what zcat can read of it to '-'");
+                         "this gzip file is corrupt or truncated; unless it is a trace, pipe what "
+                         "zcat can read of it to '-'");
         if (bytes.size() == max_input_bytes) return too_large_input(name);
         // The last byte is the highest of the stored size, unless the file was cut off.
         if (packed.back() > max_input_bytes >> 24)
-            return too_large_input(name, "this gzip file was cut off, or unpacks to");
+            return too_large_input(name, "this gzip file is truncated, or unpacks to");
         const std::size_t larger = std::min<std::uint64_t>(4 * bytes.size(), max_input_bytes);
         // Free the old buffer before the larger one is allocated, and then try this member again.
         bytes.resize(size);

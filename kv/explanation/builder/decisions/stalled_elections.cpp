@@ -62,7 +62,8 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
         if (deciding_vote != round_start && run[deciding_vote].msg < round_start) continue;
         Statement statement{deciding_vote};
         if (deciding_vote == round_start) {  // the server alone is a majority
-            statement.add("{0.node} stood for election in term {0.term}.", {run.cite(round_start)});
+            statement.add("{0.node} started an election in term {0.term}.",
+                          {run.cite(round_start)});
             const Seq step_down = run.first(
                 does(server, TraceKind::role_changed).labeled(Role::follower), deciding_vote);
             if (step_down != 0 && run[step_down].term == run[round_start].term) {
@@ -170,7 +171,7 @@ void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
     if (campaign != 0 && stall.repeats(self_votes(candidate)) && stall.lacks(requests))
         stall.blame(
             Statement{campaign}
-                .add("{0.node} stood for election in term {0.term}, but never asked {1.peer} for "
+                .add("{0.node} started an election in term {0.term}, but never asked {1.peer} for "
                      "its vote.",
                      {run.cite(campaign), run.never(requests, campaign)})
                 .with_rule("A correct candidate asks every voter (§3.4).")
@@ -221,11 +222,10 @@ void find_blocking_learner(StalledCluster& stall, NodeId server) {
                 "{2.log}. But {0.node} never asked for votes itself in the next {3.span}.",
                 {run.cite(refusal), run.state(server, refusal),
                  run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
-            .with_rule("A correct server stands while others need its log, even if it is no voter "
-                       "in its own configuration (§4.2.2).")
-            .with_summary(
-                "{0.node} kept refusing its vote, but never stood itself, although no voter "
-                "could win without it."));
+            .with_rule("A correct server campaigns while others need its log, even if it is no "
+                       "voter in its own configuration (§4.2.2).")
+            .with_summary("{0.node} kept refusing its vote, but never campaigned itself, although "
+                          "no voter could win without it."));
 }
 
 // Blames a server that could win an election and hears from no leader, but never starts one, so

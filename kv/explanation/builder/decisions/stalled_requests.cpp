@@ -118,13 +118,13 @@ void find_unfinished_change(StalledCluster& stall, const Record& election) {
         return stall.blame(
             Statement{commit}
                 .add("After the request {0.text}, the leader {1.node} committed entry {1.index}, a "
-                     "change of members. But its configuration stayed the same for {2.span}.",
+                     "membership change. But its configuration stayed the same for {2.span}.",
                      {run.cite(last_asked), run.cite(unused_change), run.never(switches, commit),
                       run.cite(commit)})
                 .with_rule("A correct server uses the new one when it applies the entry, at the "
                            "latest (§4.1).")
-                .with_summary("The leader {1.node} committed a change of members, but "
-                              "never began to use it."));
+                .with_summary("The leader {1.node} committed a membership change, but never began "
+                              "to use it."));
     const Seq due = std::max({last_switch, last_change, election.seq});
     if (due > stall.middle || stall.middle_states[leader].committed.value < run[last_change].a)
         return;
@@ -147,8 +147,8 @@ void find_unfinished_change(StalledCluster& stall, const Record& election) {
     const Seq idle = std::max(due, last_asked);
     stall.blame(
         Statement{idle}
-            .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended no change "
-                 "of members in the next {2.span}.",
+            .add("The administrator had asked for {0.text}. {1.node}, {1.role}, appended no "
+                 "membership change in the next {2.span}.",
                  {run.cite(last_asked), run.state(leader, idle), run.never(changes, idle)})
             .with_rule("A correct leader begins one when all earlier ones are committed (§4.1).")
             .with_summary("The leader {1.node} never began the change {0.text}, although all "

@@ -135,8 +135,8 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
     // The builder prints a compiler's errors as they come, so say first what may explain them.
     std::string caveat;
     if (is_untried(manifest.value(), request.version)) {
-        caveat =
-            fmt::format("{} has been tried only with {}; ", name, tried_versions(manifest.value()));
+        caveat = fmt::format("{} has been tested only with {}; ", name,
+                             tried_versions(manifest.value()));
         print_err("{}trying {}\n", caveat, request.version);
     }
     const Result<BuiltAdapter> built = build_adapter(manifest.value(), request);

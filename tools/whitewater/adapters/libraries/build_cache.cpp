@@ -30,7 +30,7 @@ std::uintmax_t limit_of_cache() {
     if (text.find_first_not_of("0123456789") == std::string_view::npos)
         std::from_chars(text.data(), text.data() + text.size(), mebibytes);
     else
-        print_err("warning: ignoring WHITEWATER_CACHE_MIB, which is no number such as 1024\n");
+        print_err("warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024\n");
     return std::uintmax_t{mebibytes} << 20U;
 }
 

@@ -31,7 +31,8 @@ std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
                std::string_view(".-+_/").find(static_cast<char>(c)) != std::string_view::npos;
     };
     if (version.starts_with('-') || !std::all_of(version.begin(), version.end(), is_allowed))
-        return about("--raft-version", fmt::format("'{}' is no version, such as v1.6.0", version));
+        return about("--raft-version",
+                     fmt::format("'{}' is not a version such as v1.6.0", version));
     if (request.checkout.empty()) return std::nullopt;
     if (!version.empty()) return about("--raft-version", "cannot be combined with --raft-source");
     std::error_code ignored;

@@ -32,8 +32,8 @@ Result<fs::path> folder_of_adapter(const std::string& raft) {
         if (fs::exists(fs::path(raft) / manifest_name, ignored))
             return fs::canonical(raft, ignored);
         return about("--raft",
-                     fmt::format("the folder {} has no {}, so it is no adapter; for a "
-                                 "checkout of a library, write --raft @NAME --raft-source DIR",
+                     fmt::format("the folder {} has no {}, so it is not an adapter; for a checkout "
+                                 "of a library, write --raft @NAME --raft-source DIR",
                                  raft, manifest_name));
     }
     const Result<std::vector<std::string>> shipped = shipped_libraries();

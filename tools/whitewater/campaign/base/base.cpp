@@ -136,7 +136,7 @@ class BaseOpener {
         if (project_.base_fallback.text != "release" || !use_.is_compared) return std::nullopt;
         std::vector<std::string> tags = releases_before(commit, folder_);
         if (tags.empty())
-            print_err("there is no release to fall back to; 'git fetch --tags' may bring one\n");
+            print_err("there is no release to fall back to; 'git fetch --tags' may fetch one\n");
         tags.resize(std::min(tags.size(), most_tries));
         for (const std::string& tag : tags) {
             if (is_interrupted()) break;
@@ -192,7 +192,7 @@ class BaseOpener {
             remedy =
                 "this clone is shallow, so get it with 'git fetch --unshallow origin "
                 "+refs/heads/*:refs/remotes/origin/*', or on GitHub with 'fetch-depth: 0'";
-        return fmt::format("'{}' is no revision{}; {}", name_,
+        return fmt::format("'{}' is not a revision{}; {}", name_,
                            is_library_ ? ", folder, or version" : " or folder", remedy);
     }
 
@@ -226,7 +226,7 @@ class BaseOpener {
         // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
         if (!has_project) {
-            print_err("{} has no {}, so it gets that of the change\n", use_.noun,
+            print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
@@ -252,13 +252,13 @@ class BaseOpener {
     std::optional<Diagnostic> build(const ProjectCopy& copy) const {
         print_err("building {} in {}\n", use_.noun, copy.folder().string());
         if (const BuildOutcome outcome = copy.build(); !outcome)
-            return mistake(fmt::format("its build has failed in {}{}; name one that builds{}",
+            return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
                                        copy.folder().string(), outcome.places_text(),
                                        use_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
         if (project_.build && !run_build(project_.build.text, folder_))
-            return project_.build.mistake("this command has failed");
+            return project_.build.mistake("this command failed");
         return std::nullopt;
     }
 

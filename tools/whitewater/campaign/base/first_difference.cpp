@@ -170,7 +170,7 @@ std::optional<FirstDifference> first_difference_in(const scenarios::Scenario& sc
     // A run goes on after its failure. A finding from a search's log has no time.
     const Time failure = failed.findings.empty() ? Time{} : earliest_finding(failed).at;
     const auto is_too_late = [failure](Time time) { return failure != Time{} && time > failure; };
-    if (is_too_late(exact->time)) return FirstDifference{0, "none shows before the failure\n", ""};
+    if (is_too_late(exact->time)) return FirstDifference{0, "none before the failure\n", ""};
     const auto later = exact->is_tick ? run.find(exact->call) : std::nullopt;
     return later && !is_too_late(later->time) ? later->difference : exact->difference;
 }

@@ -48,7 +48,7 @@ void await_debugger_of_program() {
         print_err("  gdb -p {}   # {}\n", process, name);
     }
     print_err("{}\n", processes.empty()
-                          ? "The program starts with this call. Press Enter to go on."
+                          ? "The program starts with this call. Press Enter to continue."
                           : "Attach a debugger, set a breakpoint, and let it continue. Then press "
                             "Enter here.");
     await_enter();

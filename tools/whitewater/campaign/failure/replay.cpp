@@ -108,7 +108,7 @@ class Replay {
             if (has_saved_failure(result)) {
                 if (!has_saved_failure(*shrunk_result)) {
                     remark_ =
-                        "the shrunk run no longer fails in this way, but another form of it does\n";
+                        "the shrunk run no longer fails in this way, but a variant of it does\n";
                     return false;
                 }
             } else if (result.verdict != Verdict::passed ||
@@ -126,7 +126,7 @@ class Replay {
         RunResult result = result_in_new_process(scenario, options_);
         if (was_interrupted(result)) return result;
         if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
-            remark_ = "the run is the same as in the test, whose property failed in it\n";
+            remark_ = "this run is identical to the one in which the test's property failed\n";
             result.findings = {*failure_.saved.of_property};
         } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
             result.findings = {scenarios::make_finding(
@@ -202,7 +202,8 @@ class Replay {
             remark_ = printable_lines(
                 verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
         else if (is_gone())
-            remark_ = fmt::format("the failure is gone, also from {} similar runs\n", tried);
+            remark_ = fmt::format(
+                "the failure is gone, and {} similar runs don't reproduce it either\n", tried);
     }
 
     // Prints the result of the chosen run, says if it is another failure than the saved one, and
@@ -229,7 +230,7 @@ class Replay {
         const bool is_another = has_failed && !has_saved_failure(result) &&
                                 result.findings.front().id != undecided_property;
         if (is_another && !failure_.saved.id.empty())
-            print_out("the saved failure was another one: {}\n", failure_.saved.id);
+            print_out("the saved failure was a different one: {}\n", failure_.saved.id);
         if (has_failed && !options_.explain && !failure_.saved.of_property)
             next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())

@@ -56,7 +56,8 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     if (const std::string lacking = folder.lack(); !lacking.empty())
         return about(folder.path(), lacking);
     if (!folder.has(failure_files::verdict))
-        return about(folder.path(), "this is no failure's folder; a search has them in failures/");
+        return about(folder.path(),
+                     "this is not a failure folder; a search saves those in failures/");
     const Result<SavedVerdict> saved = read_verdict(folder);
     if (!saved) return saved.errors();
     Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);

@@ -79,8 +79,8 @@ std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& or
     const std::string cannot_tell = "can't tell whether this Raft has the failure";
     if (!project)
         return cannot_tell +
-               ", because another timing may only have moved it\n  to run the folder's Raft, too, "
-               "and compare the two, name this one with --base\n";
+               ", because different timing may just hide it\n"
+               "  to compare it with the folder's Raft, name this one with --base\n";
     Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
     if (failed_raft) failed_raft = failed_raft.value()->upgraded_like(*options.guest);
     if (!failed_raft)
@@ -115,7 +115,7 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     const Suspect suspect = compare_failure(failure.saved, original, options, budgets);
     // In the order of scenarios::Attribution.
     constexpr std::array verdicts{"can't tell whether the base has the failure",
-                                  "the failure is new", "the failure is old"};
+                                  "the failure is new", "the failure is pre-existing"};
     print_wrapped(printable_lines(
         fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
                     evidence_for(suspect))));

@@ -155,7 +155,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     if (!options_.is_interrupted() && add(folder, shrunk, answer)) return true;
     if (options_.is_interrupted())
         print_err(
-            "the search for harm was interrupted after {}; to repeat it, run\n"
+            "the search for harm was interrupted after {}; to restart it, run\n"
             "  whitewater shrink {}\n",
             counted(answer.runs, "run"), scenarios::shell_word(folder.path()));
     return false;

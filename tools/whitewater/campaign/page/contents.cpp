@@ -56,7 +56,7 @@ CampaignPage::Coverage coverage_of_faults(const std::map<std::string, std::uint6
     CampaignPage::Coverage coverage{
         "Faults",
         "A fault is exercised once it takes effect. A random partition of any shape counts as a "
-        "partition. The rates of the network, such as its loss, aren't counted."};
+        "partition. Background network faults, such as the loss rate, aren't counted."};
     for (const auto& [name, count] : runs)
         coverage.exercised.push_back({name, counted(count, "run")});
     for (const std::string_view word : scenarios::words_for<scenarios::FaultKind>()) {
@@ -134,8 +134,8 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
 void Summary::add_budgets(CampaignPage& page) const {
     CampaignPage::Coverage coverage{
         "Budgets",
-        "These count what features and settings did, in a third of the runs. A budget is exercised "
-        "once a run reaches one of its cases."};
+        "Budgets measure how features and settings behave, in a third of the runs. A budget is "
+        "exercised once a run reaches one of its cases."};
     // `budgets_` is in the order of all_budgets(). `total.all` counts the cases, needless or not.
     for (std::size_t i = 0; i < budgets_.size(); ++i) {
         const scenarios::Budget& budget = scenarios::all_budgets()[i];
@@ -169,7 +169,8 @@ CampaignPage Summary::page(Stage stage) const {
     if (stage == Stage::running) {
         page.state = total_.failed > 0 ? failed : unfinished;
         page.verdict = total_.failed > 0 ? "FAILED, and not finished" : "Not finished";
-        page.facts.emplace_back("The search was running when it wrote this page. Reload it.");
+        page.facts.emplace_back(
+            "The search was still running when this page was written. Reload to update it.");
         return page;
     }
     for (const UntriedFeature& feature : untried()) page.facts.push_back(feature.sentence);

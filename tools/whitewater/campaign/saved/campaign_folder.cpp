@@ -63,7 +63,7 @@ bool CampaignFolder::has(const char* name) const {
 
 Result<Plan> CampaignFolder::read_plan() const {
     if (!has_plan())
-        return about(path_, fmt::format("this is no search's folder: it has no {}", plan_name_));
+        return about(path_, fmt::format("this is not a search folder: it has no {}", plan_name_));
     return plan_in_file(file(plan_name_));
 }
 
@@ -108,7 +108,7 @@ Result<ShardProgress> CampaignFolder::read_results(
         const Result<RunRecord> record = parse_record(line, place);
         if (!record) return record.errors();
         if (progress.runs == plan.size() || record.value().run != plan.at(progress.runs))
-            return Diagnostic{place, "the file is damaged: this is not the next run of the plan",
+            return Diagnostic{place, "the file is corrupt: this is not the next run of the plan",
                               ""};
         progress.add(record.value(), plan);
         log_size_ += line.size() + 1;

@@ -74,7 +74,7 @@ UpgradeVerdict judge_upgrade(const scenarios::Suspect& failure, const UpgradeRun
         if (!version->has_failure()) version->comparison.decide_rest();
     }
     if (older.has_failure() && newer.has_failure())
-        return {both_versions, "Each version has it alone."};
+        return {both_versions, "Each version also fails on its own."};
     // The evidence says how sure it is that the other version lacks the failure.
     if (older.has_failure()) return {old_version, newer.evidence()};
     if (newer.has_failure()) return {new_version, older.evidence()};

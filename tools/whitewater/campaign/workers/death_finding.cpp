@@ -133,7 +133,7 @@ Finding with_reason(Finding finding, const Death& death) {
 Finding hang_finding(const Death& death, const std::string& place, const std::string& call) {
     const std::string when = activity_text(death.activity);
     const char* symptom = death.cause == Death::Cause::sleep
-                              ? "slept for seconds without using the processor"
+                              ? "slept for seconds without using the CPU"
                               : "did not end";
     // Without a program behind a pipe, the Raft ran in the worker itself. In both cases, the last
     // argument of make_finding() only keeps the signature as earlier versions computed it.

@@ -36,8 +36,8 @@ NewProject advice_for_go_server(const RaftDependency& library, const std::string
     NewProject project{
         .files = {},
         .about =
-            "Whitewater can run your whole server, with its own storage and network code. It is "
-            "NOT tested until you connect it.",
+            "Whitewater can test your server end to end, with its own storage and network code. It "
+            "is NOT tested until you connect it.",
         .next_steps = {fmt::format(
                            "In {}, start your server, and report its role. If that is the wrong "
                            "program, move the file, and change `build` in whitewater.toml.",
@@ -101,8 +101,8 @@ Result<NewProject> project_for_state_machine(const RaftDependency& library) {
     const NewProject project{
         .files = {},
         .about = fmt::format("This looks like an application of {}. Your server is NOT tested yet: "
-                             "these settings run only that library. Only servers in Go run whole, "
-                             "but Whitewater can test your state machine and its snapshots.",
+                             "these settings run only that library. End-to-end tests need a server "
+                             "in Go, but Whitewater can test your state machine and its snapshots.",
                              library.name),
         .next_steps =
             {"Run 'whitewater init --own-adapter', to copy the library's adapter.",

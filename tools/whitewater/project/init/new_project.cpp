@@ -81,13 +81,14 @@ Result<NewProject> project_for_checkout(const LibraryManifest& library) {
     const std::string base = base_in_origin();
     NewProject project{
         .files = {},
-        .about = fmt::format("This looks like a checkout of {}, for which there is an adapter.",
+        .about = fmt::format("This looks like a checkout of {}, which has a bundled adapter.",
                              library.library),
-        .next_steps = {fmt::format("Run 'whitewater test --base {}'. It builds the adapter, and "
-                                   "shows whether that fits your code.",
-                                   base.empty() ? "HEAD" : base),
-                       "Mend what is new. Failures that the base has, too, are only listed.",
-                       "Commit the files that were written."},
+        .next_steps =
+            {fmt::format("Run 'whitewater test --base {}'. It builds the adapter, and "
+                         "shows whether that fits your code.",
+                         base.empty() ? "HEAD" : base),
+             "Fix any new failures. Pre-existing ones are listed, but don't fail the test.",
+             "Commit the files that were written."},
         .guide = "libraries.md"};
     const std::string build =
         library.preparation.empty() ? "" : fmt::format("build     = '{}'\n", library.preparation);
@@ -120,7 +121,7 @@ Result<NewProject> project_with_skeleton(const Language& language) {
     NewProject project{
         .files = {},
         .about = "Your Raft is NOT tested yet: the adapter runs a small example in its place.",
-        .next_steps = {"Run 'whitewater test', to see the example pass.", language.advice,
+        .next_steps = {"Run 'whitewater test' to see the example pass.", language.advice,
                        "Run 'whitewater test' again, and commit these files."},
         .guide = language.guide};
     if (!language.tests.empty())
@@ -170,8 +171,8 @@ Result<NewProject> project_of_kind(const std::string& language, SkeletonKind kin
     if (!chosen) return chosen.errors();
     if (kind != SkeletonKind::server) return project_with_skeleton(chosen.value());
     if (chosen.value().name == "go") return project_for_go_server(read_go_packages());
-    return about("--kind", fmt::format("only servers in Go run whole; to test your state machine, "
-                                       "read {}/storage.md#your-own-state-machine",
+    return about("--kind", fmt::format("end-to-end tests need a server in Go; to test your state "
+                                       "machine, read {}/storage.md#your-own-state-machine",
                                        installed_folder("docs").string()));
 }
 

@@ -80,7 +80,7 @@ Result<NewProject> project_with_copy(const std::string& settings) {
     const scenarios::ProjectValue& raft = parsed.value().raft;
     if (!raft.text.starts_with('@'))
         return about(scenarios::project_file,
-                     "it names no shipped adapter such as \"@etcd\", so there is nothing to copy");
+                     "it names no bundled adapter such as \"@etcd\", so there is nothing to copy");
     const Result<LibraryManifest> library = manifest_of(raft.text);
     if (!library) return raft.mistake(library.errors().front().message);
     const Result<std::string> new_settings = pointed_to_copy(settings, raft);
@@ -114,7 +114,7 @@ Result<NewProject> plan_own_adapter() {
     if (!library) return library.errors();
     if (!library.value())
         return about("--own-adapter",
-                     "this folder has no whitewater.toml, and is no checkout of a library that "
+                     "this folder has no whitewater.toml, and is not a checkout of a library that "
                      "'whitewater list --rafts' names; go to the top of your project");
     Result<NewProject> project = plan_project("", SkeletonKind::usual);
     if (!project) return project;

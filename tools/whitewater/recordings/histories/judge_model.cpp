@@ -105,7 +105,7 @@ template <class Model>
 constexpr std::string_view better_tool{};
 template <>
 constexpr std::string_view better_tool<Queue> =
-    ". Jepsen's total-queue checker finds lost and repeated values at any length";
+    ". Jepsen's total-queue checker finds lost and duplicated values at any length";
 template <>
 constexpr std::string_view better_tool<MultiRegister> =
     ". Elle (or elle-cli) checks long histories of transactions without that";

@@ -91,7 +91,7 @@ void report_refuted_steps(const kv::Explanation& explanation) {
 void report_refuted_steps(const kv::Explanation& explanation, std::string_view file) {
     for (const std::string& wrong : explanation.refuted)
         print_err(
-            "{}: the trace contradicts itself, so it was changed or damaged after it was "
+            "{}: the trace contradicts itself, so it was edited or corrupted after it was "
             "recorded. (If it wasn't, please report this.) The explanation leaves out a step "
             "because {}\n",
             file, wrong);

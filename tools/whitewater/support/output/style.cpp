@@ -58,13 +58,14 @@ constexpr std::array line_starts = {
     LineStart{2, "known: ", Style::warning, StyledPart::second_colon},
     LineStart{2, "advice: ", Style::warning, StyledPart::second_colon},
     LineStart{2, "warning", Style::warning},
-    LineStart{2, "gravity:", Style::faint},
+    LineStart{2, "severity:", Style::faint},
     LineStart{2, "id:", Style::faint},
     LineStart{2, "signature: ", Style::faint, StyledPart::line},
     LineStart{2, "checked", Style::faint, StyledPart::line},
     LineStart{2, "exempt: ", Style::faint, StyledPart::line},
     LineStart{2, "whitewater ", Style::command, StyledPart::line},
     LineStart{7, "whitewater ", Style::command, StyledPart::line},
+    LineStart{13, "whitewater ", Style::command, StyledPart::line},
 };
 
 std::string_view variable(const char* name) {

@@ -48,7 +48,7 @@ using scenarios::MermaidSize;
 std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
                           const MermaidSize& size, const TextOut& out);
 
-// Writes the operations of the clients as JSON Lines (tools/docs/formats.md).
+// Writes the operations of the clients as JSON Lines (tools/docs/histories.md).
 // `whitewater check` gives this history the same verdict as the trace. If the trace has no history,
 // writes nothing and returns an error.
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,

@@ -202,7 +202,7 @@ Result<MergedTrace> merge_journals(const std::vector<JournalFile>& files, Time u
     trace.scenario = "# This run was recorded on real servers.\n\n" + files[0].journal.header.setup;
     trace.schema = kv::trace_schema();
     if (const std::optional<std::string> broken = sim::violated_invariant(trace))
-        return about("trace merge", "a journal is damaged: " + *broken);
+        return about("trace merge", "a journal is corrupt: " + *broken);
     return merged;
 }
 

@@ -28,7 +28,7 @@ inline bool is_name_character(char c) {
 std::string plain_log_text(std::string_view line);
 
 // How a file logs Raft's events: not at all, under another key than "event", as a known library's
-// messages, or as formats.md describes. If it has several styles, the last in this list counts.
+// messages, or as histories.md describes. If it has several styles, the last in this list counts.
 enum class LogStyle : std::uint8_t { none, misnamed_events, library, events };
 LogStyle style_of_log(std::string_view text, const linearizability::Renamings& renamings);
 

@@ -88,7 +88,7 @@ bool ServerLogFile::note(IgnoredInLogs ignored, std::vector<IgnoredInLogs>& list
 
 void ServerLogFile::doubt_damage() {
     if (!may_be_cut_off && last_gap_ != line &&
-        doubt(this_line(damaged_lines, "what may be a damaged event")))
+        doubt(this_line(damaged_lines, "what may be a corrupt event")))
         add_gap();
 }
 

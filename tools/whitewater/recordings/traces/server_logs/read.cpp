@@ -28,7 +28,7 @@ std::string server_name(const Datum* datum) {
     return text.find_first_not_of("-0123456789") == std::string::npos ? "n" + text : "";
 }
 
-// Reads the events that tools/docs/formats.md describes, and etcd's trace.
+// Reads the events that tools/docs/histories.md describes, and etcd's trace.
 class EventLineReader {
   public:
     explicit EventLineReader(ServerLogFile& file)

@@ -1,4 +1,4 @@
-// The events that the servers of any Raft logged, as tools/docs/formats.md describes them.
+// The events that the servers of any Raft logged, as tools/docs/histories.md describes them.
 #pragma once
 
 #include <cstddef>
