@@ -171,7 +171,8 @@ std::string details(const RunResult& result, Wording wording) {
     if (is_linearizable) text += "; the history is linearizable";
     text += is_linearizable && is_complete ? fmt::format(" ({})\n", figures.linearizability) : "\n";
     // With five servers and no fault, the four followers may refuse eight of ten operations.
-    if (figures.answered < figures.operations && figures.recovery && !result.raft.empty())
+    if (is_complete && figures.answered < figures.operations && figures.recovery &&
+        !result.raft.empty())
         text += "  unanswered operations are normal, because followers may refuse them\n";
     if (!figures.fault_counts.empty())
         text += fmt::format("  faults that took effect: {}\n", fault_list(figures.fault_counts));

@@ -66,10 +66,4 @@ std::string next_step(std::string_view purpose, const std::string& command) {
     return fmt::format("next, {}\n  {}\n", purpose, printable(command));
 }
 
-// The command may end with a comment, so the option follows its first two words.
-std::string next_step_to_explain(std::string command) {
-    command.insert(command.find(' ', command.find(' ') + 1), " --explain");
-    return next_step("see how it happened", command);
-}
-
 }  // namespace whitewater::tools

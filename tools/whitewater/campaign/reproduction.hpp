@@ -29,9 +29,7 @@ std::string without_comment(const Plan& plan, std::string command);
 // Returns the lines that suggest a command. `purpose` is an imperative.
 std::string next_step(std::string_view purpose, const std::string& command);
 
-// Returns the lines that suggest running this whitewater command again with --explain.
-std::string next_step_to_explain(std::string command);
-// The same advice below a failure that has printed its command.
+// The reminder that --verbose prints below a failure and its command.
 inline constexpr const char* advice_to_explain = "next, add --explain to see each step\n";
 
 }  // namespace whitewater::tools

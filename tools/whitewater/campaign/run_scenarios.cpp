@@ -74,17 +74,14 @@ class Runner final : RunSource {
 
     OriginalRun original(const RunId& run) const override { return {scenario_of(run), options_}; }
 
-    // Returns the summary with a suggested command for its first failure, and a note on --twice.
+    // Returns the summary with a note on --twice and, with --verbose, a command to try next.
     Digest completed(Digest digest) const {
-        if (prints_runs()) digest.next = next_command_;
+        if (prints_runs()) digest.next = options_.verbose ? next_command_ : "";
         // With several scenarios, a failure may have scrolled away, so the summary lists it again.
         if (options_.scenarios.size() == 1 && !options_.verbose)
             std::erase_if(digest.failures, has_no_news);
         if (options_.twice && digest.verdict == Verdict::passed)
             digest.totals += "; each run was deterministic";
-        if (prints_only_summary() && !options_.json && digest.failed > 0 &&
-            !digest.failures.front().command.empty())
-            digest.next = next_step_to_explain(digest.failures.front().command);
         return digest;
     }
 
@@ -268,8 +265,7 @@ class Runner final : RunSource {
 
     // Returns the command to suggest after a failure: first --explain, and after that `shrink`.
     std::string next_after(const RunResult& failed) const {
-        if (!options_.explain && options_.scenarios.size() == 1) return advice_to_explain;
-        if (!options_.explain) return next_step_to_explain(reproduction(failed));
+        if (!options_.explain) return advice_to_explain;
         if (!can_shrink(failed.verdict) || options_.twice || depends_on_earlier_runs(failed))
             return {};
         const std::string words = reproduction(failed).substr(std::size("whitewater run"));

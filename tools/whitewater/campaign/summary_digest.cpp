@@ -243,11 +243,11 @@ void Summary::add_notes(Digest& digest) const {
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
     if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)
-        add_adapter_remedies(total_, digest.notes);
+        add_adapter_remedies(total_, digest.reminders);
 }
 
-// Collects all that the text, the Markdown, and the JSON say about the finished campaign. As the
-// next step, it suggests replaying the worst failure that has a folder.
+// Collects all that the text, the Markdown, and the JSON say about the finished campaign. It ends
+// with the command that reproduces the worst failure that has a folder.
 Digest Summary::digest() const {
     Digest digest{.title = title_of_plan(plan_),
                   .failures = failures(Stage::ended),
@@ -266,8 +266,11 @@ Digest Summary::digest() const {
     add_notes(digest);
     for (ListedFailure& failure : digest.failures) {
         failure.command = without_comment(plan_, failure.command);  // the title names the Raft
-        if (digest.next.empty() && failure.fails() && !failure.folder.empty())
-            digest.next = next_step_to_explain("whitewater replay " + shell_word(failure.folder));
+        // A kept failure has no first run, and its own entry shows the command.
+        if (digest.next.empty() && failure.fails() && !failure.folder.empty() &&
+            !failure.first_run.empty())
+            digest.next = fmt::format("reproduce with\n  whitewater replay {}\n",
+                                      printable(shell_word(failure.folder)));
     }
     return digest;
 }

@@ -57,7 +57,7 @@ void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) 
     const Guest* guest = plan.options.guest.get();
     if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
     if (scenarios::is_course_lab(guest->raft())) return;
-    digest.notes.emplace_back(
+    digest.reminders.emplace_back(
         "to fail only on what a change introduces, add a base, such as --base HEAD^");
 }
 
@@ -89,11 +89,11 @@ void compare_advice(const TestPlan& plan, const Baseline& now, Digest& digest) {
 }
 
 // Turns a campaign's summary into that of a test: each remaining failure is new, and the totals
-// count failures by their status. The next step is about the first failure that needs one: to fix
-// or accept a new failure, or to remove the entry of one that is gone.
+// count failures by their status. The next step is about the first failure that needs one: to
+// remove the entry of one that is gone or, with --verbose, to fix or accept a new one.
 void conclude_test(const TestPlan& plan, Digest& digest) {
     std::map<Status, int> counts;
-    digest.next.clear();
+    std::string step;
     // An interruption is no failure to list. The verdict line mentions it.
     std::erase_if(digest.failures, [](const ListedFailure& failure) {
         return failure.finding.verdict == scenarios::Verdict::interrupted;
@@ -101,17 +101,17 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     for (ListedFailure& failure : digest.failures) {
         if (failure.status == Status::found) failure.status = Status::is_new;
         if (!failure.sums_up_others()) ++counts[failure.status];
-        if (!digest.next.empty() || failure.folder.empty()) continue;
+        if (!step.empty() || failure.folder.empty()) continue;
         // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
-        if (failure.status == Status::is_new &&
+        if (plan.options.verbose && failure.status == Status::is_new &&
             failure.finding.verdict != scenarios::Verdict::usage)
-            digest.next =
-                next_step("fix it, or mark it as known",
-                          "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
+            step = next_step("fix it, or mark it as known",
+                             "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
         if (failure.status == Status::gone)
-            digest.next = fmt::format("next, remove the [[known]] entry for {}; keep its folder\n",
-                                      printable(failure.folder));
+            step = fmt::format("next, remove the [[known]] entry for {}; keep its folder\n",
+                               printable(failure.folder));
     }
+    digest.next += step;
     digest.title = title_of_test(plan);
     const std::string compared =
         plan.options.base == nullptr

@@ -227,6 +227,7 @@ nlohmann::ordered_json to_json(const Digest& digest) {
                              {"called", was_called},
                              {"missed_lines", missed_lines}});
     std::vector<std::string> notes = digest.notes;
+    notes.insert(notes.end(), digest.reminders.begin(), digest.reminders.end());
     // Programs for earlier versions may expect that there is always a note.
     notes.push_back(fmt::format("ran {} of {} checks", digest.checked.size(), raft::check_count));
     auto untried = nlohmann::ordered_json::array();

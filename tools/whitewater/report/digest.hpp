@@ -89,6 +89,7 @@ struct Digest {
     std::string title{};
     std::vector<ListedFailure> failures{};  // in any order
     std::vector<std::string> notes{};       // warnings and other remarks, one line each
+    std::vector<std::string> reminders{};   // general tips, which only --verbose prints
     std::vector<UntriedFeature> untried{};  // the most important first
     std::string details{};                  // the lines that only --verbose prints
     std::string next{};                     // the lines that suggest a command

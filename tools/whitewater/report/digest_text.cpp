@@ -185,6 +185,8 @@ class DigestText {
         for (const std::string& note : digest.notes)
             if (is_brief() || digest.details.find(note) == std::string::npos)
                 text_ += printable(note) + "\n";
+        if (!is_brief())
+            for (const std::string& line : digest.reminders) text_ += printable(line) + "\n";
         for (const std::string& line : untried_lines(digest, length_))
             text_ += printable(line) + "\n";
     }

@@ -230,8 +230,8 @@ class Replay {
         const bool is_another = has_failed && !has_saved_failure(result) &&
                                 result.findings.front().id != undecided_property;
         if (is_another && !failure_.saved.id.empty())
-            print_out("the saved failure was a different one: {}\n", failure_.saved.id);
-        if (has_failed && !options_.explain && !failure_.saved.of_property)
+            print_out("the saved failure was another one: {}\n", failure_.saved.id);
+        if (has_failed && options_.verbose && !options_.explain && !failure_.saved.of_property)
             next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");

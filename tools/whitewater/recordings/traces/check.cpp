@@ -108,12 +108,9 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
                           ? ""
                           : ": " + printable(finding.sentence),
                       gravity_and_event(finding));
-        // Without --explain, print only the cause, and then the command for the whole explanation.
+        // Without --explain, print only the cause.
         if (explanation.empty()) print_lines(cause_of_failure(trace, file));
         print_wrapped(exemptions + explanation);
-        if (explanation.empty())
-            print_out("next, read how it happened\n  whitewater check {} --explain\n",
-                      shell_word(file));
         return;
     }
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
