@@ -217,7 +217,7 @@ bool ForcedCluster::admits(NodeId from, ByteView bytes) const {
 }
 
 const char* Cluster::obstacle_to_force(NodeId survivor) const {
-    if (is_being_forced()) return "the last forced cluster has not begun yet";
+    if (is_being_forced()) return "the last quorum-loss recovery has not finished yet";
     if (!configuration().voters().contains(survivor)) return "it is no voter";
     if (world_.lost_disks().all().contains(survivor)) return "it has lost its disk";
     if (elections_ == 0) return "the cluster has never had a leader";

@@ -100,8 +100,8 @@ linearizability::Verdict check_first_state(const ClusterHistory& forced, const C
     if (read == forced.first_reads.end()) return verdict;
     violation.is_stale_read = false;
     violation.sentence = violation.headline = fmt::format(
-        "the forced cluster began with {} as the value of {}, which follows neither from the "
-        "writes that its survivor had to keep nor from later ones",
+        "quorum-loss recovery left {} as the value of {}, which follows neither from the writes "
+        "that its survivor had to keep nor from later ones",
         linearizability::describe(read->second.response.value), printable(violation.key));
     return verdict;
 }
@@ -112,9 +112,9 @@ linearizability::Verdict check_cluster(const ClusterHistory& cluster,
     if (!verdict.violation) return verdict;
     const auto read = cluster.first_reads.find(verdict.violation->key);
     if (read == cluster.first_reads.end() || !read->second.response.value) return verdict;
-    const std::string remark = fmt::format(
-        " (the forced cluster began with {}, as if {} had put it)",
-        linearizability::describe(read->second.response.value), name_of(read->second.client));
+    const std::string remark = fmt::format(" (quorum-loss recovery left {}, as if {} had put it)",
+                                           linearizability::describe(read->second.response.value),
+                                           name_of(read->second.client));
     verdict.violation->sentence += remark;
     verdict.violation->headline += remark;
     return verdict;

@@ -74,7 +74,7 @@ TEST(Rot, SparesTheLastRecordAndTheLastCopyOfTheVote) {
 TEST(LostDisks, OfAMajorityMakeChecksVoid) {
     const TracedRun run("nodes 4\ndisk n2 rots log just in case\n" + two_writes +
                         "wipe n1\ndisk n1 n3 rots log\n");
-    const std::string reason = "no majority has intact disks (wiped: n1; rotten log: n3)";
+    const std::string reason = "no majority has intact disks (wiped: n1; corrupt log: n3)";
     EXPECT_EQ(run.result.void_reason, reason);
     EXPECT_EQ(void_reason(run.trace), reason);
     EXPECT_FALSE(run.result.figures.recovery.has_value());

@@ -68,14 +68,14 @@ TEST(Qualities, ASelectorThatMatchesNobodyStillEndsTheSteps) {
 
 TEST(Qualities, AMisplacedWordGetsOneErrorWithAHint) {
     const std::pair<const char*, const char*> cases[] = {
-        {"ideally", "can only stand before"},
-        {"ideally crash n1", "can only stand before"},
-        {"ideally nodes 3", "can only stand before"},
-        {"ideally ideally expect leader", "can only stand before"},
-        {"expect leader ideally", "can only stand before"},
-        {"c1 ideally put x 1 -> ok", "can only stand before"},
-        {"ideally chaos for 1s\n  crash 1 nodes every 1s for 1s", "can only stand before"},
-        {"chaos for 1s\n  ideally crash 1 nodes every 1s for 1s", "can only stand before"},
+        {"ideally", "can only come before"},
+        {"ideally crash n1", "can only come before"},
+        {"ideally nodes 3", "can only come before"},
+        {"ideally ideally expect leader", "can only come before"},
+        {"expect leader ideally", "can only come before"},
+        {"c1 ideally put x 1 -> ok", "can only come before"},
+        {"ideally chaos for 1s\n  crash 1 nodes every 1s for 1s", "can only come before"},
+        {"chaos for 1s\n  ideally crash 1 nodes every 1s for 1s", "can only come before"},
         {"ideally await leader as boss within 1s\ncrash boss", "a second 'await'"},
         {"ideally c1 put x 1", "add an outcome"},
         {"ideally c1 put x 1 as first", "the step that checks it"},

@@ -170,8 +170,8 @@ TEST(Run, SaysWhyAStepHadNoEffect) {
                   "'pause n1' never took effect: n1 was paused already at 1.000s");
     expect_reason("crash n1\npause n1\n", "n1 was down at 1.000s");
     expect_reason("crash n1 after send #1000000\n", "n1 didn't get that far");
-    expect_reason("drop install_snapshot from n1 to n2\n", "it met no matching message");
-    expect_reason("drop install_snapshot from n1 to n2 5%\n", "message, or chance spared them");
+    expect_reason("drop install_snapshot from n1 to n2\n", "no message matched");
+    expect_reason("drop install_snapshot from n1 to n2 5%\n", "or all were spared by chance");
     expect_reason("crash n1\ncrash n1\n", "n1 is down already at 1.000s");
     expect_reason("restart n1\n", "n1 is not down at 1.000s");
 }

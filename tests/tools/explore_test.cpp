@@ -145,7 +145,7 @@ TEST(Explore, FailsIfNoRunOfAScenarioTestsAnything) {
         return explore({folder, "--verbose", "--seeds", "1..30", "--out", new_folder()}, more);
     };
     expect_result(result("drop timeout_now from n1 to n2\nwait 1s\n"), 7,
-                  "no run tested all that it asks for");
+                  "no run exercised everything");
     expect_result(result("drop append_entries from n1 to n2\nwait 1s\n"), 0,
                   " of 30 runs: vacuous.run, ");
     expect_result(result("expect leaders = 9\n", {"--swarm"}), 5, "in 6 runs, first with seed 1");
@@ -245,7 +245,7 @@ TEST(Merge, ReportsLikeOneCampaign) {
     EXPECT_EQ(merged.code, 1);
     EXPECT_EQ(merged.out, report);
     expect_result(result_of(merge_command, {shards[0], shards[0]}), 2, "the same shard");
-    expect_result(result_of(merge_command, {shards[0], whole}), 2, "another number of shards");
+    expect_result(result_of(merge_command, {shards[0], whole}), 2, "a different number of shards");
 }
 
 void replace_in_file(const std::string& file, std::string_view part, std::string_view other) {
@@ -305,7 +305,7 @@ TEST(Merge, FindsShardsAmongOtherThingsAndSaysWhatItSkipped) {
             expect_result(merged, 0, fmt::format("skipped {}/{}: ", all, name));
     }
     fs::permissions(all + "/lost+found", fs::perms::owner_all);
-    expect_result(result_of(merge_command, {all + "/logs"}), 2, "no search's folder");
+    expect_result(result_of(merge_command, {all + "/logs"}), 2, "not a search folder");
     expect_result(result_of(merge_command, {all, all + "/typo"}), 2, "no such folder");
     fs::remove(all + "/1/campaign.json");
     expect_result(result_of(merge_command, {all}), 2, "it has no campaign.json");
@@ -412,7 +412,7 @@ TEST(Replay, PassesOnlyIfNoFormOfTheFailureIsLeft) {
     };
     const std::string shrunk = contents(folder + "/shrunk.scenario");
     repair("/shrunk.scenario");
-    expect_result(result_of(replay_command, {folder}), 1, "but another form of it does");
+    expect_result(result_of(replay_command, {folder}), 1, "but a variant of it does");
     repair("/failure.scenario");
     expect_result(result_of(replay_command, {folder}), 1, "/plain.scenario");
     repair("/plain.scenario");

@@ -76,8 +76,8 @@ void Checkers::log_matching_of_survivor(const Observation& o) {
     if (o.kind == ObservationKind::appended && EntryKind{o.detail} != EntryKind::command) return;
     report(Check::log_matching, [&] {
         return details({"forced_cluster", {o.node}, {o.entry}},
-                       "{} began the forced cluster with a log up to entry {} that is no prefix of "
-                       "the log that it had before.",
+                       "{} came out of quorum-loss recovery with a log up to entry {} that is not "
+                       "a prefix of the log that it had before.",
                        o.node, o.entry);
     });
 }
@@ -91,8 +91,8 @@ void Checkers::durability_of_survivor() {
     report(Check::durability, [&] {
         const EntryId dropped = entry_at(old.log, next(old.kept));
         return details({"forced_cluster", {old.survivor}, {dropped}},
-                       "{} began the forced cluster without entry {}, although its disk had "
-                       "recorded the log as committed up to index {}.",
+                       "{} came out of quorum-loss recovery without entry {}, although its disk "
+                       "had recorded the log as committed up to index {}.",
                        old.survivor, dropped, old.recorded);
     });
 }
@@ -106,8 +106,8 @@ bool Checkers::members_as_requested_since_force(NodeId by, const Configuration& 
     report(Check::members_as_requested, [&] {
         const NodeId survivor = configurations_.front().configuration.voters().lowest();
         return details({"forced_cluster", {by, survivor}},
-                       "The cluster that was forced from {} used the configuration '{}', although "
-                       "nobody had added {} to it.",
+                       "After quorum-loss recovery from {}, the cluster used the configuration "
+                       "'{}', although nobody had added {} to it.",
                        survivor, describe(used), list_of(leftover));
     });
     return false;

@@ -71,7 +71,7 @@ std::string reason_if_idle(const sim::Fault& fault, const sim::World& world) {
     if (on != nullptr && changes_nothing(*on)) return "it changes nothing";
     const auto* rule = on != nullptr ? std::get_if<MessageRule>(&on->fault) : nullptr;
     const bool is_random = rule != nullptr && rule->share != Range<Ratio>(Ratio::percent(100));
-    return reason + (is_random ? ", or chance spared them" : "");
+    return reason + (is_random ? ", or all were spared by chance" : "");
 }
 
 // Returns what it means if the fault has no effect. Call it before the injection.

@@ -33,7 +33,7 @@ TEST(FileDamage, AServerMayRefuseToStart) {
     EXPECT_EQ(result.verdict, Verdict::passed);
     EXPECT_NE(exemption_lines(result.exemptions)
                   .find("the halt of n1 with 'bad checksum' after 'log' lost its end, the bytes 1 "
-                        "to 2, because a server with damaged files may refuse to run"),
+                        "to 2, because a server with corrupt files may refuse to run"),
               std::string::npos);
 }
 

@@ -201,7 +201,7 @@ TEST(AWholeServer, CannotTakeAWipedServerBack) {
     const std::string steps = "nodes 3\nwipe n3\nremove n3\nadd n3\n";
     EXPECT_TRUE(GuestRaft(raft)
                     .obstacle(scenario_of(steps))
-                    .starts_with("line 4, 'add n3': this is a whole server"));
+                    .starts_with("line 4, 'add n3': this is an end-to-end test"));
     EXPECT_TRUE(runs(raft, "nodes 3\nremove n3\nadd n3\n"));
 }
 

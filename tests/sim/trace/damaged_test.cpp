@@ -68,7 +68,7 @@ TEST(DamagedTrace, SaysThatAWholeFileWithAWrongHeaderLengthIsDamaged) {
     Bytes bytes = to_binary(small_trace());
     bytes[trace_magic.size() + 2] ^= 1;
     EXPECT_EQ(error_reading(bytes),
-              "x.trace: the trace's header is damaged: its length is wrong\n");
+              "x.trace: the trace's header is corrupt: its length is wrong\n");
 }
 
 TEST(DamagedTrace, RefusesAFileWithAnyBitFlipped) {
@@ -89,10 +89,9 @@ TEST(DamagedTrace, NamesTheDamagedChunk) {
     const std::uint64_t offset = load_le64(bytes.data() + entry);
     const std::uint64_t size = load_le(bytes.data() + entry + 8, 4);
     bytes[static_cast<std::size_t>(offset) + 20] ^= 4;
-    EXPECT_EQ(error_reading(bytes),
-              fmt::format("x.trace: chunk 2 of 3 (events 6 to 10, bytes {} to {}) is damaged: its "
-                          "checksum is wrong\n",
-                          offset, offset + size - 1));
+    EXPECT_EQ(error_reading(bytes), fmt::format("x.trace: chunk 2 of 3 (events 6 to 10, bytes {} "
+                                                "to {}) is corrupt: its checksum is wrong\n",
+                                                offset, offset + size - 1));
 }
 
 std::string error_reading_version(const std::string& other) {
@@ -121,7 +120,7 @@ TEST(DamagedTrace, SaysThatATransferInTextModeDamagedIt) {
     Bytes bytes = to_binary(small_trace());
     bytes.erase(bytes.begin() + 4);  // \r\n became \n
     EXPECT_EQ(error_reading(bytes),
-              "x.trace: this trace was damaged by a transfer that took it for text\n");
+              "x.trace: this trace was corrupted by a transfer in text mode\n");
 }
 
 // The checksums are right in the tests below, but the content is wrong.
@@ -131,7 +130,7 @@ TEST(DamagedTrace, RefusesAChunkThatClaimsToExpandTooMuch) {
     const std::size_t entry = bytes.size() - trace_tail_size - directory_entry_size;
     put_u32(bytes, entry + 12, 0xFFFFFFF0U);
     sign_directory(bytes);
-    EXPECT_NE(error_reading(bytes).find("is damaged: it does not inflate to 4294967280 bytes"),
+    EXPECT_NE(error_reading(bytes).find("is corrupt: it does not inflate to 4294967280 bytes"),
               std::string::npos)
         << error_reading(bytes);
 }
@@ -148,7 +147,7 @@ TEST(DamagedTrace, RefusesADirectoryWithCountsThatAreTooLarge) {
     Bytes bytes = to_binary(small_trace());
     put_u32(bytes, bytes.size() - trace_tail_size, 0xFFFFFFFFU);
     EXPECT_EQ(error_reading(bytes),
-              "x.trace: the trace's directory is damaged: it is larger than the file\n");
+              "x.trace: the trace's directory is corrupt: it is larger than the file\n");
 }
 
 TEST(LargeTrace, IsRefusedByWhatItsDirectoryClaims) {

@@ -117,7 +117,7 @@ TEST(ProgramThatSleeps, IsAHangAndIsNamedMeanwhile) {
     const CommandResult result =
         with_program("os.write(2, b'locking\\n')\nwhile True: time.sleep(0.01)", {"--verbose"});
     EXPECT_EQ(result.code, 1);
-    EXPECT_HAS(result.out, "slept for seconds without using the processor while n1 started");
+    EXPECT_HAS(result.out, "slept for seconds without using the CPU while n1 started");
     EXPECT_HAS(result.out, "  | locking\n");
     EXPECT_HAS(result.out, "  signature: hang\n");
     EXPECT_HAS(result.err, "seed 1 of " + short_scenario() + " is slow");

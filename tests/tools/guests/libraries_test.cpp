@@ -94,7 +94,7 @@ TEST_F(NamedLibrary, ChangedCheckoutIsBuiltAgainAndAMissingOneIsNamed) {
 
 TEST_F(NamedLibrary, MistakesAreRefusedWithTheirRemedy) {
     expect_refused(with(run_command, {"--raft-version=9.9.9"}), "no such version");
-    expect_refused(with(run_command, {"--raft-version=1;2"}), "is no version");
+    expect_refused(with(run_command, {"--raft-version=1;2"}), "is not a version");
     expect_refused(with(run_command, {"--raft-source=nowhere"}), "there is no folder nowhere");
     expect_refused(with(run_command, {"--raft-source=.", "--raft-version=1"}),
                    "cannot be combined");

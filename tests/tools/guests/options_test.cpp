@@ -33,7 +33,8 @@ TEST(AdapterOptions, MustBeKnown) {
         {run_with_options("", {"--raft-option", "storage="}), "is not NAME=VALUE"},
         {run_with_options("option cache on\noption cache off"), "'cache' is already set"},
         {with_hostile("options", explore_command, {"--swarm", "--raft-option", "a=b"}), "known: "},
-        {result_of(run_command, {short_scenario("option a b")}), "our own Raft has no option 'a'"},
+        {result_of(run_command, {short_scenario("option a b")}),
+         "Whitewater's own Raft has no option 'a'"},
         {result_of(run_command, {short_scenario(), "--saves-first"}), "needs --raft"}};
     for (const auto& [result, words] : cases) {
         EXPECT_EQ(result.code, 2) << words;

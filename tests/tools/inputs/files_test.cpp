@@ -31,7 +31,7 @@ TEST(SeveralHistories, AreJudgedApartUnlessTheyAreTogether) {
     const std::string put = timed(1, 10, 20, "put");
     const std::string get = timed(2, 50, 60, "get");
     EXPECT_TRUE(ends_with(result_of(check_command, {file_of("a", put), file_of("b", get)}), 0,
-                          {"judged apart", "--together"}));
+                          {"checked separately", "--together"}));
     EXPECT_TRUE(ends_with(together(put, get), 3, {"and 1 other file 2 operations"}));
     EXPECT_TRUE(ends_with(together(get, put), 3));
     EXPECT_TRUE(ends_with(together(put, timed(2, 20, 60, "get")), 0));

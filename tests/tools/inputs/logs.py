@@ -153,7 +153,7 @@ class Etcd(CheckTest):
                 (UNSAFE, "raft.node: a1 elected leader c3 at term 12", "two_leaders"),
                 (UNSAFE, "b2 became follower at term 3", "decreased"),
                 (UNDECIDED, "b2 became leader at term 12 a1 became leader at term 12", "several"),
-                (UNDECIDED, "a1 became leader at term", "damaged")]:
+                (UNDECIDED, "a1 became leader at term", "corrupt")]:
             for text in wrapped(f"{ETCD}2026/03/01 10:00:07 {line}\n"):
                 self.expect(code, text, "--json" if code == UNSAFE else "", says)
 
@@ -273,7 +273,7 @@ class KRaft(CheckTest):
                 for text in wrapped(first + transition(2, state.replace("#", epoch))):
                     self.expect(code, text, says="(KRaft)")
         self.expect(UNSAFE, first + transition(2, "Unattached(epoch=1)"), says="went back")
-        self.expect(UNDECIDED, first + transition(2, "Leader(localId=2)"), says="damaged")
+        self.expect(UNDECIDED, first + transition(2, "Leader(localId=2)"), says="corrupt")
         attempt = transition(2, "Leader(epoch=2)").replace("Completed", "Attempting durable")
         self.expect(PASSED, first + attempt)
 

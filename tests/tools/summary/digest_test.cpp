@@ -53,6 +53,21 @@ FAILED  safety: 2 new
 )");
 }
 
+TEST(Digest, AlignsTheTextAfterLongLabels) {
+    const auto stall = make_finding(Verdict::liveness, "recovery.no_leader", "nobody was elected");
+    const Digest digest{
+        .failures = {{ListedFailure::Status::unattributed, stall},
+                     {.status = ListedFailure::Status::old, .finding = stall, .runs = 2},
+                     {known, stall}}};
+    EXPECT_EQ(to_text(digest, Length::brief), R"(inconclusive no leader (recovery.no_leader)
+             nobody was elected
+
+pre-existing no leader: recovery.no_leader   in 2 runs
+known        no leader: recovery.no_leader
+
+)" + verdict_line(digest) + "\n");
+}
+
 TEST(Digest, GivesManyWordsOfKnownOneLine) {
     Digest digest;
     for (const char* word : {"a", "b", "c", "d", "e", "f"})

@@ -143,7 +143,7 @@ TEST(DamagedTraces, AreRefusedIfNewerOrOfAnotherFormat) {
                             "ELF\x02\x01"),
                    "not a trace of Whitewater");
     expect_refused(as_bytes("<!doctype html>"), "it looks like a web page");
-    expect_refused(as_bytes("\x1F\x8B\x08"), "gzip file is damaged or was cut off");
+    expect_refused(as_bytes("\x1F\x8B\x08"), "gzip file is corrupt or truncated");
 }
 
 }  // namespace

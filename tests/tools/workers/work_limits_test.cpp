@@ -58,8 +58,8 @@ TEST(WorkLimits, OfTimeAreNamedInTheReport) {
     ProgressLine progress;
     ASSERT_TRUE(WorkerFolderWriter(options, progress).add(folder, shrunk, {{}, 7, late.cutoff()}));
     const std::string report = folder.text_of(failure_files::report);
-    EXPECT_HAS(report, "Shrinking stopped after 4 runs at its limit of time");
-    EXPECT_HAS(report, "The search stopped at its limit of time");
+    EXPECT_HAS(report, "Shrinking stopped after 4 runs at its time limit");
+    EXPECT_HAS(report, "The search stopped at its time limit");
 }
 
 }  // namespace

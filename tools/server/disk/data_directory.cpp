@@ -153,7 +153,7 @@ bool DataDirectory::is_writable() const {
 
 Refusal DataDirectory::damage(std::string_view what) const {
     return Refusal{fmt::format(
-        "the data in {} is damaged: {}. This server could break promises that it has made, so it "
+        "the data in {} is corrupt: {}. This server could break promises that it has made, so it "
         "refuses to run. The cluster goes on without it as long as a majority runs",
         path().string(), what)};
 }
