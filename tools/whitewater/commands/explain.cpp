@@ -29,7 +29,7 @@ To write a scenario:
   selectors     how to select servers
 
 To understand the output:
-  scenario, seed, fault, check, failure, shrink, adapter, known
+  scenario, seed, fault, check, invariant, severity, shrink, adapter, known
   kind of failure, roles, messages, planted bugs, exit codes
   any ID, such as linearizability.no_order
 

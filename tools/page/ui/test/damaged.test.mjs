@@ -74,7 +74,7 @@ const cases = [
   ['compressed', new Uint8Array([0x1f, 0x8b, 8, 0]), /gzip/],
   ['transferred as text', new Uint8Array([0x89, 0x57, 0x57, 0x54, 0x0a, 0x1a]), /transfer|cut off/],
   ['empty', new Uint8Array(), /empty/],
-  ['with a wrong length of its header', bytes.map((byte, i) => (i === 10 ? byte ^ 1 : byte)), /header is damaged: its length is wrong/],
+  ['with a wrong length of its header', bytes.map((byte, i) => (i === 10 ? byte ^ 1 : byte)), /header is corrupt: its length is wrong/],
   ['cut off in a chunk', bytes.slice(0, bytes.length - 700), /cut off/],
 ];
 

@@ -60,7 +60,7 @@ test('a damaged trace is refused with the place of the damage', async () => {
   const bytes = readFileSync(canonical('lost_write'));
   bytes[bytes.length - 200] ^= 1;
   await assert.rejects(opened(working, bytes), (problem) =>
-    problem instanceof Damage && /chunk 1 of 1 .* is damaged: its checksum/.test(problem.message));
+    problem instanceof Damage && /chunk 1 of 1 .* is corrupt: its checksum/.test(problem.message));
 });
 
 test('details that contradict the schema are refused', async () => {

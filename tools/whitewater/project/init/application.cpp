@@ -47,7 +47,7 @@ NewProject advice_for_go_server(const RaftDependency& library, const std::string
                                    "thresholds. {} Then declare ww.SupportsSnapshots.",
                                    how_to_force_snapshots(library)),
                        "Run 'whitewater test', and commit these files."},
-        .guide = "storage.md#a-whole-server"};
+        .guide = "storage.md#end-to-end-tests"};
     if (!library.name.empty())
         project.about =
             fmt::format("This looks like an application of {}. {}", library.name, project.about);

@@ -161,7 +161,7 @@ Result<NewProject> project_for_lab(const std::string& folder) {
         .next_steps = {"Run 'whitewater test'. It skips the parts that you haven't finished.",
                        "Read each failure's REPORT.md, in which n1 is peers[0].",
                        "Find your log lines in calls.txt beside it, even if Debug is false."},
-        .guide = "go.md",
+        .guide = "teaching.md#the-mit-65840-lab",
         .builds_at_once = true};
     return with_settings(project, "lab", {{"{folder}", folder}, {"{seeds}", "300"}});
 }
