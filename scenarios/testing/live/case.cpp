@@ -114,8 +114,8 @@ void Case::begin_action(Caller caller) {
         end_with(Objection::Kind::mistake, "a predicate must not act on the cluster", caller);
     if (end_.result)
         end_with(Objection::Kind::mistake,
-                 "recover() has ended the run, so only queries may follow; to go on after faults, "
-                 "call heal(), restart(), and await_convergence() instead",
+                 "recover() has ended the run, so only queries such as value() may follow; to "
+                 "continue after faults, call heal(), restart(node), and await_convergence()",
                  caller);
     end_if_over();
     end_.last_call = caller;

@@ -172,7 +172,7 @@ TEST(LiveCluster, RefusesWrongCalls) {
         {"only a get", [](Cluster& cluster) { cluster.client().remove("x").expect_value("1"); }},
         {"max_down", [](Cluster& cluster) { cluster.inject({}, {.max_down = 0}); }},
         {"weight", [](Cluster& cluster) { cluster.start_workload({.gets = -1}); }},
-        {"only queries may follow",
+        {"only queries such as value() may follow",
          [](Cluster& cluster) {
              cluster.recover();
              cluster.heal();
