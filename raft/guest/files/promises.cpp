@@ -131,7 +131,7 @@ std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
         return DataLoss{
             "lost_snapshot",
             fmt::format(
-                "has {}, but had promised one up to index {}",
+                "has {}, but had persisted one up to index {}",
                 covered == 0 ? "no snapshot" : fmt::format("a snapshot up to index {}", covered),
                 snapshot_.value.number)};
     // First look for wrong entries, and then for missing ones that the snapshot doesn't cover.
@@ -147,9 +147,9 @@ std::optional<Promises::DataLoss> Promises::check(const ww_save& found) const {
         keys[as_text(view_of(pair.key))] = value_of(pair.value);
     for (const auto& [key, place] : keys_)
         if (!place.allows(keys[key]))
-            return DataLoss{
-                "lost_key",
-                fmt::format("doesn't have the value of '{}' that it had promised", printable(key))};
+            return DataLoss{"lost_key",
+                            fmt::format("doesn't have the value of '{}' that it had persisted",
+                                        printable(key))};
     return std::nullopt;
 }
 
@@ -165,14 +165,14 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
         return DataLoss{
             "lost_vote",
             fmt::format(
-                "has {} in term {}, but had promised the vote for n{}",
+                "has {} in term {}, but had persisted a vote for n{}",
                 found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
                 found.term, promised.detail)};
     }
     // An unfinished save may have written its term, but not yet its vote.
     for (const PossibleValue& possible : vote_.possible_values)
         if (possible.value.number == found.term) return std::nullopt;
-    return DataLoss{"lost_term", fmt::format("has term {}, but had promised term {}", found.term,
+    return DataLoss{"lost_term", fmt::format("has term {}, but had persisted term {}", found.term,
                                              promised.number)};
 }
 
@@ -199,9 +199,9 @@ std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Val
     const Value promised = known == entries_.end() ? Value{} : known->second.value;
     if (!found.exists())
         return DataLoss{"lost_entry",
-                        fmt::format("lacks {}, which it had promised", name(promised))};
+                        fmt::format("lacks {}, which it had persisted", name(promised))};
     if (promised.exists() && promised.number != found.number)
-        return DataLoss{"wrong_entry", fmt::format("has {}, but had promised one of term {}",
+        return DataLoss{"wrong_entry", fmt::format("has {}, but had persisted one of term {}",
                                                    name(found), promised.number)};
     if (promised.exists() || known == entries_.end() || !known->second.possible_values.empty())
         return DataLoss{
@@ -209,7 +209,7 @@ std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Val
             fmt::format("has {} with a content that it wasn't asked to keep", name(found))};
     // Only one case is left: the store has confirmed a removal, and no later save is in doubt.
     return DataLoss{"returned_entry",
-                    fmt::format("has {}, although it had promised to remove it", name(found))};
+                    fmt::format("has {}, although it had persisted its removal", name(found))};
 }
 
 }  // namespace whitewater::raft::guest

@@ -187,7 +187,7 @@ void add_simulation_options(po::options_description& options) {
                                   "bugs, so use it only if the adapter reports them out of order")(
         "beyond-needs",
         "also inject faults outside this Raft's fault model, such as reordered messages")(
-        "known", po::value<std::vector<std::string>>()->composing()->value_name("SIGNATURE"),
+        "known", po::value<std::vector<std::string>>()->composing()->value_name("ID"),
         "suppress failures with this ID or from this check, along with their consequences")(
         "strict", "also fail if the store violated real-time order without any client noticing")(
         "fail-idle",

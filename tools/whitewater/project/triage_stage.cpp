@@ -114,7 +114,7 @@ void TriageStage::update_saved_suspects() {
         // A failure like this one has already proved new, and has its own folder.
         if (pipeline_.has_saved_one_like(failed)) continue;
         save_suspect(failed);
-        pipeline_.announce(failed, "suspect: ");
+        pipeline_.announce(failed, "unclassified: ");
     }
     std::erase_if(saved_suspects_, [this](const auto& saved) {
         if (is_suspect(saved.second)) return false;
