@@ -130,12 +130,14 @@ void Observer::got_vote(NodeId voter, Term term) {
 }
 
 // A server can become leader in the same call in which it counts the last votes, so its status
-// never shows them. It has counted its own vote and those that arrived.
+// never shows them. It has counted those that arrived, and its own if it needed that. etcd's raft
+// counts its own vote only once that is durable, so two other votes can elect it before then.
 void Observer::count_remaining_votes() {
     if (missing_.test(static_cast<std::size_t>(Evidence::votes))) return;
-    count_vote(self_);
-    if (arrived_votes_of_ == term_)
-        for (const NodeId voter : arrived_votes_) count_vote(voter);
+    const NodeSet arrived = arrived_votes_of_ == term_ ? arrived_votes_ : NodeSet{};
+    const bool lists_votes = !missing_.test(static_cast<std::size_t>(Evidence::votes_received));
+    if (!lists_votes || !configuration_.is_met_by(votes_ | arrived)) count_vote(self_);
+    for (const NodeId voter : arrived) count_vote(voter);
     if (!unknown_from_.is_empty() && !configuration_.is_met_by(votes_))
         missing(Evidence::votes_sent);
 }
