@@ -121,7 +121,17 @@ void drop_claims_about_effects(std::vector<Step>& steps) {
     std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
 }
 
+// The trace knows only what a store with real files has called durable, and not what its disk held.
+void drop_claims_about_disks(std::vector<Step>& steps, const sim::Trace& trace) {
+    if (std::none_of(trace.records.begin(), trace.records.end(), of_kind(sim::Kind::file_call)))
+        return;
+    for (Step& step : steps)
+        std::erase_if(step.claims,
+                      [](const Claim& claim) { return std::holds_alternative<DiskClaim>(claim); });
+}
+
 Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, sim::Seq grave) {
+    drop_claims_about_disks(steps, trace);
     if (traits_in(trace).has_own_state) drop_claims_about_effects(steps);
     ClaimChecker check(trace);
     Explanation explanation;
@@ -166,6 +176,7 @@ decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
                                              const Explanation& told) {
     const sim::TraceFinding* finding = run.index().finding();
     if (finding == nullptr) return {};
+    if (decisions::WrongDecision reason = missed_answer(run)) return reason;
     const bool is_stall = finding->name == "recovery";
     decisions::WrongDecision last;
     if (told.gist.empty()) last = is_stall ? missing_action(run) : cause_of_server_exit(run);
@@ -213,6 +224,17 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     Sentence sentence{words, events_in(decision)};
     sentence.abridged = words_of(Statement{decision.seq, decision.form, decision.cited_facts});
     insert_in_order(sentence, explanation.sentences);
+}
+
+// Adds what was unusual about the message behind the cause to the short explanation.
+void add_unusual_input(const decisions::TraceQueries& run, Explanation& explanation) {
+    if (explanation.gist.empty()) return;
+    const std::optional<Statement> input = unusual_input(run, explanation.cause);
+    if (!input || !is_confirmed(*input, run.trace())) return;
+    explanation.unusual = words_of(*input);
+    for (const sim::Seq seq : events_in(*input))
+        if (!has_kind(run[seq], TraceKind::step)) add_new(explanation.evidence, {seq});
+    std::sort(explanation.evidence.begin(), explanation.evidence.end());
 }
 
 // The checkers take a store's promises for the disk, so they would say that a vote "had been
@@ -291,7 +313,9 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
         }
         insert_decision(*decision, explanation);
     }
-    return with_files(std::move(explanation), trace);
+    explanation = with_files(std::move(explanation), trace);
+    add_unusual_input(run, explanation);
+    return explanation;
 }
 
 }  // namespace

@@ -45,6 +45,8 @@ struct Explanation {
     std::string rule{};   // the sentence of `decision` that says what a correct Raft does, if any
     std::string check{};  // the check whose violation `gist` states; empty: none
     std::string wrong_answer{};  // the headline of the history's violation, if it has one
+    // Says that the message behind `cause` was late, duplicated, or from an earlier term, and why.
+    std::string unusual{};
 };
 
 // Returns the heading of the gist and the evidence, in lowercase.

@@ -83,10 +83,10 @@ std::string summary_of_storing(const Step& step) {
     if (const auto* claim = wrong_claim_in<UnsyncedAckClaim>(step)) return words_of(Claim{*claim});
     // If the server restarted with the right term, then it has forgotten its vote.
     if (const auto* claim = wrong_claim_in<ForgottenStateClaim>(step))
-        return fmt::format("{} restarted without {}term {}, although its disk had held that.",
-                           name_of(claim->node),
-                           claim->term < claim->durable_term ? "" : "its vote of ",
-                           claim->durable_term.value);
+        return fmt::format(
+            "{} restarted without {}term {}, although it had reported that as durable.",
+            name_of(claim->node), claim->term < claim->durable_term ? "" : "its vote of ",
+            claim->durable_term.value);
     if (const auto* claim = wrong_claim_in<TornRecordClaim>(step))
         return fmt::format("{} took a torn record for a whole one, and so read a wrong {}.",
                            name_of(claim->node), name(claim->entry));

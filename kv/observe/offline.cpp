@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "kv/observe/causes.hpp"
 #include "kv/observe/membership.hpp"
 #include "kv/observe/operation_tracker.hpp"
 #include "kv/observe/server_view.hpp"
@@ -87,6 +88,12 @@ class OfflineJudge {
         judgement_.findings = safety_.findings();
         judgement_.checked = safety_.checked(answers_);
         return std::move(judgement_);
+    }
+
+    raft::Causes causes() {
+        safety_.link_violations();
+        judge();
+        return safety_.causes();
     }
 
   private:
@@ -243,6 +250,10 @@ class OfflineJudge {
 
 OfflineJudgement judge_offline(const sim::Trace& trace) {
     return OfflineJudge(trace, configuration_at(trace, 0)).judge();
+}
+
+raft::Causes causes_in(const sim::Trace& trace) {
+    return OfflineJudge(trace, configuration_at(trace, 0)).causes();
 }
 
 }  // namespace whitewater::kv

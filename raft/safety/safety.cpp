@@ -112,6 +112,14 @@ std::string SafetyChecker::known_cause_of(Symptom symptom) const {
     return checkers_->known_cause_of(symptom);
 }
 
+void SafetyChecker::link_violations() {
+    checkers_->link_violations();
+}
+
+Causes SafetyChecker::causes() const {
+    return checkers_->causes();
+}
+
 std::uint64_t SafetyChecker::comparisons(Check check) const {
     return checkers_->comparisons(check);
 }

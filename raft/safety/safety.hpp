@@ -19,6 +19,7 @@
 
 namespace whitewater::raft {
 
+class Causes;
 class Checkers;
 
 // A message that left a server.
@@ -180,6 +181,10 @@ class SafetyChecker {
     // Returns the word of Findings::ignore() whose violation explains such a failure at this
     // moment, or an empty string.
     std::string known_cause_of(Symptom symptom) const;
+    // From now on, works out which violations depend on which. That is slow, so only explanations
+    // ask for it. Call it before causes().
+    void link_violations();
+    Causes causes() const;
 
     // Returns the checks that were skipped because an observation `unreported` said that their
     // evidence is missing. They neither passed nor failed.

@@ -33,12 +33,12 @@ TEST(Gist, CallsAnEarlyChangeOfMembersNoRead) {
                         run_of("conf_without_noop").explanation.gist);
 }
 
-TEST(Gist, BlamesNoUnsafeReadForALaterCrash) {
-    TracedRun run("nodes 3\nmutation read_local_leader\nelect n1\nc1 get x -> none\nelect n2\n");
+void expect_no_blame_for_a_later_crash(const std::string& bug, const std::string& check) {
+    TracedRun run("nodes 3\nmutation " + bug + "\nelect n1\nc1 get x -> none\nelect n2\n");
     const auto story = [&run] {
         return judge(run.trace, "a.trace", ExplainMode::with_explanation).value().explanation;
     };
-    EXPECT_EQ(story().check, "read_is_confirmed");
+    EXPECT_EQ(story().check, check);
 
     sim::TraceFinding crash{.verdict = "safety", .name = "exit", .id = "exit.panic"};
     crash.at = run.trace.records.back().time;
@@ -46,6 +46,14 @@ TEST(Gist, BlamesNoUnsafeReadForALaterCrash) {
     run.trace.findings.insert(run.trace.findings.begin(), crash);
     EXPECT_EQ(story().check, "");
     EXPECT_EQ(story().refuted, std::vector<std::string>());
+}
+
+TEST(Gist, BlamesNoUnsafeReadForALaterCrash) {
+    expect_no_blame_for_a_later_crash("read_local_leader", "read_is_confirmed");
+}
+
+TEST(Gist, BlamesNoEarlyVoteForALaterCrash) {
+    expect_no_blame_for_a_later_crash("vote_before_persist", "persisted_before_sent");
 }
 
 TEST(Gist, NamesTheLearnersThatConfirmedARead) {

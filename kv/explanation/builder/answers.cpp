@@ -109,17 +109,20 @@ void ExplanationBuilder::add_read(Seq served) {
     if (has_no_commit_in_term)
         claims.emplace_back(NoCommitInTermClaim{served, record.node, view.term, committed});
     const std::vector<Seq>& elections = trace_.elections();
+    // A leader may answer a read that began before its successor was elected. And a follower's
+    // answer rests on its leader's read index, whatever its own term is.
+    const Seq invoke = trace_.call(record.op)->invoke;
     const auto rival = std::find_if(elections.rbegin(), elections.rend(), [&](Seq seq) {
         const Record& elected = trace_.event(seq);
-        return seq < served && elected.node != record.node && elected.term > believed.term.value;
+        return seq < invoke && elected.node != record.node && elected.term > believed.term.value;
     });
-    if (rival != elections.rend()) {
+    if (rival != elections.rend() && (leads || believed.led != Term{})) {
         const Record& elected = trace_.event(*rival);
         claims.emplace_back(DeposedClaim{served, *rival, elected.node, Term{elected.term},
                                          record.time - elected.time});
         add_active_partition(served);
         add_lease(record.node, served);
-        UnconfirmedLeaderClaim alone{served, trace_.call(record.op)->invoke, record.node, {}};
+        UnconfirmedLeaderClaim alone{served, invoke, record.node, {}};
         for (Seq seq = alone.invoke; seq < served; ++seq) {
             const Record& each = trace_.event(seq);
             const bool is_heard = each.kind == Kind::deliver && each.node == record.node;

@@ -69,7 +69,7 @@ void ExplanationBuilder::add_rival_election(Seq election) {
 }
 
 // The bug of 2015 (§4.1): a leader must commit an entry of its own term before it changes the
-// members. Adds the last earlier leader that didn't, because the new one may have a rival change.
+// members. Adds the last earlier leader that didn't, if the new one lacks its change.
 void ExplanationBuilder::add_premature_change(Seq election) {
     std::vector<Claim> claims;
     for (Seq seq = 1; seq < election; ++seq) {
@@ -78,9 +78,10 @@ void ExplanationBuilder::add_premature_change(Seq election) {
         const ServerView& view = trace_.server(change.node, seq);
         const EntryId committed{view.term_at(view.committed), view.committed};
         const bool is_its_own = view.role == raft::Role::leader && view.term == Term{change.term};
-        if (is_its_own && committed.term != Term{} && committed.term < view.term)
-            claims = {event_claim(seq),
-                      NoCommitInTermClaim{seq, change.node, view.term, committed}};
+        if (!is_its_own || committed.term == Term{} || committed.term >= view.term) continue;
+        const NoCommitInTermClaim early{seq, change.node, view.term, committed};
+        if (!trace_.has_entry(trace_.event(election).node, entry_of(change), election))
+            claims = {event_claim(seq), early};
     }
     if (!claims.empty()) steps_.add(essential, std::move(claims));
 }

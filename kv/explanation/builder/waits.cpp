@@ -70,8 +70,10 @@ class Requests {
         const auto request = request_of(static_cast<MessageKind>(arrival.label));
         if (!request) return;
         const sim::Details details = trace_.details(arrival.msg);
-        note(*request, arrival.peer, outcome_of_reply(details),
-             details.find(TraceDetail::reason).value_or(0));
+        const std::uint64_t reason = details.find(TraceDetail::reason).value_or(0);
+        note(*request, arrival.peer, outcome_of_reply(details), reason);
+        if (answers_snapshot(arrival, [&](Seq seq) { return trace_.event(seq); }))
+            note(MessageKind::install_snapshot, arrival.peer, outcome_of_reply(details), reason);
     }
 
     // Records the latest outcome of the requests to `peer`. After a reply, only another reply

@@ -24,6 +24,7 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
     Answer answer{peer, 0, Answer::Fate::silent, 0};
     bool has_reply = false;
     bool has_arrived = false;
+    const auto event_at = [&](sim::Seq seq) { return trace.records[seq - 1]; };
     for (const Record& event : trace.records) {
         const auto label = static_cast<MessageKind>(event.label);
         const bool is_own = event.node == claim.node && event.peer == peer;
@@ -35,7 +36,10 @@ Answer answer_of(const sim::Trace& trace, const WaitClaim& claim, MessageKind ki
             answer.fate = fate;
             answer.reason = static_cast<std::uint8_t>(reason);
         };
-        if (is_own && event.kind == Kind::deliver && label == reply_to(kind)) {
+        const bool is_reply = is_own && event.kind == Kind::deliver &&
+                              (label == reply_to(kind) || (kind == MessageKind::install_snapshot &&
+                                                           answers_snapshot(event, event_at)));
+        if (is_reply) {
             const sim::Details details = trace.details_of(event.msg);
             set_outcome(outcome_of_reply(details), details.find(TraceDetail::reason).value_or(0));
             has_reply = true;

@@ -106,10 +106,10 @@ std::string sentence(const DiskClaim& claim) {
 
 std::string sentence(const ForgottenStateClaim& claim) {
     if (claim.term < claim.durable_term)
-        return fmt::format("But its disk had held term {} when it crashed, so {} forgot that term.",
+        return fmt::format("But it had reported term {} as durable, so {} forgot that term.",
                            claim.durable_term.value, name_of(claim.node));
     return fmt::format(
-        "But its disk had held term {} and a vote for {} when it crashed, so {} forgot its vote.",
+        "But it had reported term {} and a vote for {} as durable, so {} forgot its vote.",
         claim.durable_term.value, name_of(claim.durable_vote), name_of(claim.node));
 }
 

@@ -135,10 +135,7 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
         case WaitClaim::Answer::Fate::silent:
             break;
     }
-    // etcd answers a snapshot with the message that otherwise answers an append.
-    return (kind == MessageKind::install_snapshot ? "no snapshot reply came from "
-                                                  : "no answer came from ") +
-           names;
+    return "no reply to those came from " + names;
 }
 
 // Sums up a node's requests of one kind, as in "asked for votes 12 times: n2 refused; n3 was down".

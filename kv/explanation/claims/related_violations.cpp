@@ -1,34 +1,100 @@
-// Leaves out the unsafe reads, unless the failure is about an answer.
+// Leaves out the earlier violations on which the failure doesn't depend.
 #include "kv/explanation/claims/related_violations.hpp"
 
 #include <algorithm>
+#include <vector>
+
+#include "kv/observe/causes.hpp"
+#include "kv/trace_schema.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-bool is_about_reads(std::string_view check_name) {
-    return check_name == name_of(raft::Check::read_covers_writes) ||
-           check_name == name_of(raft::Check::read_is_confirmed);
+using raft::Violation;
+using sim::Seq;
+
+const sim::TraceFinding* wrong_answer_in(const sim::Trace& trace) {
+    for (const sim::TraceFinding& finding : trace.findings)
+        if (finding.name == name_of(raft::Check::linearizability)) return &finding;
+    return nullptr;
 }
 
-bool may_be_wrong_answer(const sim::TraceFinding& finding) {
-    return finding.name == name_of(raft::Check::linearizability) ||
-           finding.verdict == "expectation";
+// Returns the event with which a server served the read that can't be linearized, or null. If two
+// clients get stale values, the report describes only one of them.
+const sim::Record* wrong_read(const sim::TraceFinding& answer, const sim::Trace& trace) {
+    if (answer.event == 0 || answer.event > trace.records.size()) return nullptr;
+    for (Seq seq = answer.event; seq > 0; --seq) {
+        const sim::Record& event = trace.records[seq - 1];
+        if (has_kind(event, TraceKind::read_served) &&
+            event.op == trace.records[answer.event - 1].op)
+            return &event;
+    }
+    return nullptr;
+}
+
+// Returns true if another server led or committed while the reader's server had a lease, and the
+// reader's server has stayed in that term.
+bool is_lease_behind(const Violation& violation, const sim::Record& read, const sim::Trace& trace) {
+    const std::vector<NodeId>& servers = violation.involved;
+    if (violation.property != name_of(raft::Check::exclusive_lease) || violation.event > read.seq ||
+        std::count(servers.begin(), servers.end(), read.node) == 0)
+        return false;
+    for (Seq seq = violation.event + 1; seq < read.seq; ++seq) {
+        const sim::Record& event = trace.records[seq - 1];
+        if (event.node == read.node && has_kind(event, TraceKind::term_changed)) return false;
+    }
+    return true;
+}
+
+bool is_about_read(const Violation& violation) {
+    return violation.property == name_of(raft::Check::read_covers_writes) ||
+           violation.property == name_of(raft::Check::read_is_confirmed);
+}
+
+// Returns the violation with which the report begins. Returns null if it begins with a panic, or
+// with a wrong answer, which a reader cares about more than a violated invariant.
+const Violation* leading_violation(const raft::Findings& violations, const sim::Trace& trace) {
+    const sim::TraceFinding& first = trace.findings.front();
+    if (!raft::check_named(first.name)) return nullptr;
+    if (wrong_answer_in(trace) != nullptr) return violations.first_property();
+    for (const Violation& violation : violations.all())
+        if (violation.id == first.id && violation.event == first.event) return &violation;
+    return violations.verdict();
 }
 
 }  // namespace
 
 raft::Findings related_violations(const raft::Findings& violations, const sim::Trace& trace) {
-    const std::vector<sim::TraceFinding>& reported = trace.findings;
-    if (reported.empty() || is_about_reads(reported.front().name)) return violations;
-    if (std::any_of(reported.begin(), reported.end(), may_be_wrong_answer)) return violations;
-    raft::Findings related;
-    for (const raft::Violation& violation : violations.all()) {
-        const std::optional<raft::Check> check = raft::check_named(violation.property);
-        if (check && !is_about_reads(violation.property)) related.add(*check, violation);
+    if (trace.findings.empty() || violations.is_empty()) return violations;
+    const raft::Causes causes = causes_in(trace);
+    std::vector<Violation> related;
+    const auto add = [&](const std::vector<Violation>& more) {
+        related.insert(related.end(), more.begin(), more.end());
+    };
+    const Violation* leading = leading_violation(violations, trace);
+    const sim::TraceFinding* answer = wrong_answer_in(trace);
+    const sim::Record* read = answer == nullptr ? nullptr : wrong_read(*answer, trace);
+    if (leading != nullptr) add(causes.leading_to(leading->event));
+    if (read != nullptr) add(causes.leading_to(read->seq));
+    if (leading == nullptr && answer == nullptr) add(causes.leading_to_stop());
+    for (const Violation& violation : violations.all()) {
+        const bool is_later = leading != nullptr && violation.event >= leading->event &&
+                              (violation.event == leading->event || !is_about_read(violation));
+        if (is_later || (read != nullptr && is_lease_behind(violation, *read, trace)))
+            related.push_back(violation);
     }
-    return related;
+    std::stable_sort(related.begin(), related.end(),
+                     [](const Violation& a, const Violation& b) { return a.event < b.event; });
+    raft::Findings kept;
+    for (const Violation& violation : related) {
+        const auto is_same = [&](const Violation& other) {
+            return other.event == violation.event && other.sentence == violation.sentence;
+        };
+        if (std::none_of(kept.all().begin(), kept.all().end(), is_same))
+            kept.add(raft::check_of(violation), violation);
+    }
+    return kept;
 }
 
 }  // namespace whitewater::kv

@@ -7,8 +7,9 @@
 
 namespace whitewater::kv {
 
-// Returns the violations that may have led to the trace's failure. An unsafe read changes no
-// server, so it can explain a wrong answer, but no crash or lost entry.
+// Returns the violation that the trace's failure consists of, those that it depends on, and the
+// later ones. An earlier violation about another term, vote, entry, or read is left out, because it
+// may be a harmless bug of the library.
 raft::Findings related_violations(const raft::Findings& violations, const sim::Trace& trace);
 
 }  // namespace whitewater::kv

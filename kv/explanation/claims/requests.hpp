@@ -32,6 +32,19 @@ constexpr std::optional<raft::MessageKind> request_of(raft::MessageKind reply) {
     return is_request(request) ? std::optional(request) : std::nullopt;
 }
 
+// Returns true if an append reply arrives with which its sender answered a snapshot, as etcd's raft
+// does. `event_at` returns the event with a number.
+template <class EventAt>
+bool answers_snapshot(const sim::Record& arrival, EventAt event_at) {
+    if (raft::MessageKind{arrival.label} != raft::MessageKind::append_entries_reply) return false;
+    // A write may lie between the snapshot's arrival and the reply.
+    for (sim::Seq seq = arrival.msg; seq != 0 && event_at(seq).node == arrival.peer;
+         seq = event_at(seq).cause)
+        if (event_at(seq).kind == sim::Kind::deliver)
+            return raft::MessageKind{event_at(seq).label} == raft::MessageKind::install_snapshot;
+    return false;
+}
+
 // Returns true if the reply with these details is known to say no.
 inline bool is_refusal(sim::Details reply) {
     using enum MessageOutcome;

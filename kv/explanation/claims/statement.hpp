@@ -89,6 +89,11 @@ struct Statement {
     // Appends the template `more`, in which {0} is the first of `its_facts`. REQUIRES: there are
     // at most ten of those.
     Statement& add(const char* more, std::initializer_list<CitedFact> its_facts = {});
+    // Sets the event that the summary describes, which a report marks.
+    Statement& about(sim::Seq event) {
+        seq = event;
+        return *this;
+    }
     Statement& with_rule(const char* its_rule) {
         rule = its_rule;
         return *this;

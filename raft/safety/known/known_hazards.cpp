@@ -67,14 +67,24 @@ void KnownHazards::restarted(NodeId server, CastVote found) {
 
 std::string KnownHazards::cause_of(const Violation& violation,
                                    const ObservedCluster& cluster) const {
-    const Check check = check_of(violation);
-    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard) {
-        if (!can_lead_to(hazard->check, check)) continue;
-        if (is_property(check) ? does_harm(*hazard, violation, cluster)
-                               : breaks_rule(*hazard, violation, cluster))
-            return hazard->word;
-    }
+    for (auto hazard = hazards_.rbegin(); hazard != hazards_.rend(); ++hazard)
+        if (leads_to(*hazard, violation, cluster)) return hazard->word;
     return {};
+}
+
+std::string KnownHazards::first_cause_of(const Violation& violation,
+                                         const ObservedCluster& cluster) const {
+    for (const Hazard& hazard : hazards_)
+        if (leads_to(hazard, violation, cluster)) return hazard.word;
+    return {};
+}
+
+bool KnownHazards::leads_to(const Hazard& hazard, const Violation& violation,
+                            const ObservedCluster& cluster) const {
+    const Check check = check_of(violation);
+    if (!can_lead_to(hazard.check, check)) return false;
+    return is_property(check) ? does_harm(hazard, violation, cluster)
+                              : breaks_rule(hazard, violation, cluster);
 }
 
 // Returns true if the known `hazard` explains why another rule was broken, because both concern the

@@ -38,6 +38,8 @@ class KnownHazards {
     // symptom (a stop, a stall, or an unexpected state), or an empty string.
     std::string cause_of(const Violation& violation, const ObservedCluster& cluster) const;
     std::string cause_of(Symptom symptom, const ObservedCluster& cluster) const;
+    // The same for the earliest broken rule that explains the violation.
+    std::string first_cause_of(const Violation& violation, const ObservedCluster& cluster) const;
 
   private:
     // All violations of one kind by one server in one term.
@@ -57,6 +59,8 @@ class KnownHazards {
 
     // These return true if `hazard`, a broken rule listed with `--known`, explains another broken
     // rule, a broken safety property, or a symptom such as a stall.
+    bool leads_to(const Hazard& hazard, const Violation& violation,
+                  const ObservedCluster& cluster) const;
     bool breaks_rule(const Hazard& hazard, const Violation& rule,
                      const ObservedCluster& cluster) const;
     static bool does_harm(const Hazard& hazard, const Violation& harm,

@@ -45,7 +45,7 @@ bool Ledger::wants(Check check, Excuse excuse) {
     const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
     if (!findings.fails(gravity))
         return gravity != Gravity::advice || advised_.insert({check, excuse}).second;
-    if (findings.has_room(check, gravity)) return true;
+    if (findings.has_room(check, gravity) || (causes && causes->has_room())) return true;
     findings.count_only(check);
     return false;
 }
@@ -58,6 +58,8 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
     const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;
     violation.sentence = in_terms_of(traits, std::move(violation.sentence));
+    if (causes && findings.fails(violation.gravity) && !findings.is_skipped(check))
+        causes->add(violation, cluster);
     // Without any `--known`, nothing can be excused as a consequence.
     if (!findings.ignores_any()) return findings.add(check, std::move(violation));
 
@@ -78,6 +80,11 @@ void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& clus
         return is_after_harm || !request.empty() ? request
                                                  : known_hazards_.cause_of(recorded, cluster);
     });
+}
+
+void Ledger::restarted(NodeId server, CastVote found) {
+    known_hazards_.restarted(server, found);
+    if (causes) causes->restarted(server, found);
 }
 
 std::string Ledger::known_cause_of(Symptom symptom, const ObservedCluster& cluster) const {

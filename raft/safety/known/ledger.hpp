@@ -10,6 +10,7 @@
 #include "raft/judge/fact_set.hpp"
 #include "raft/judge/traits.hpp"
 #include "raft/safety/findings.hpp"
+#include "raft/safety/known/causes.hpp"
 #include "raft/safety/known/known_hazards.hpp"
 
 namespace whitewater::raft {
@@ -33,13 +34,14 @@ class Ledger {
     // violations that follow from ones listed with `--known`.
     void add(Violation violation, Excuse excuse, const ObservedCluster& cluster);
 
-    void restarted(NodeId server, CastVote found) { known_hazards_.restarted(server, found); }
+    void restarted(NodeId server, CastVote found);
     // Returns the `--known` value of a violation that explains a stop, a stall, or an unexpected
     // state; or an empty string.
     std::string known_cause_of(Symptom symptom, const ObservedCluster& cluster) const;
 
     Traits traits;
     Findings findings;
+    std::optional<Causes> causes;  // only if a run is being explained
 
   private:
     KnownHazards known_hazards_;

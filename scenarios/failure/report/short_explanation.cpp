@@ -51,6 +51,18 @@ std::vector<std::string> log_at_cause(const kv::Explanation& story) {
     return lines;
 }
 
+// An early vote request sets the verdict of a run whose loss is a stale read. If the read doesn't
+// depend on it, this returns a sentence about that request; otherwise an empty string.
+std::string unlinked_verdict(const std::vector<Finding>& findings, const kv::Explanation& story) {
+    if (findings.empty() || story.sentences.empty()) return {};
+    const Finding& verdict = findings.front();
+    const auto tells_it = [&](const kv::Sentence& told) { return told.check == verdict.name; };
+    if (verdict.gravity != raft::Gravity::hazard || story.wrong_answer.empty() ||
+        std::any_of(story.sentences.begin(), story.sentences.end(), tells_it))
+        return {};
+    return "Also seen, with no link to that: " + summary_opening(verdict);
+}
+
 }  // namespace
 
 // Returns the one or two findings with which a report begins: the worst harm, and a client's wrong
@@ -84,10 +96,14 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
     explanation.cause = story.gist;
     for (const Finding* finding : leading_findings(findings, harm_id)) {
         const std::string loss = capitalized(with_short_words(summary_headline(*finding, story)));
-        explanation.losses.push_back(loss.ends_with('.') ? loss : loss + ".");
+        const bool has_end = loss.ends_with('.') || loss.ends_with('?');
+        explanation.losses.push_back(has_end ? loss : loss + ".");
         explanation.cause += remarks_after_gist(*finding, story);
         if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
     }
+    if (!story.unusual.empty()) explanation.cause += " " + story.unusual;
+    if (const std::string aside = unlinked_verdict(findings, story); !aside.empty())
+        explanation.cause += (explanation.cause.empty() ? "" : " ") + aside;
     explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
     explanation.events = events_of(story, trace);
     // Without evidence, the story's cause is only its last event, and the log there is unrelated.

@@ -169,4 +169,31 @@ class PanicsAtRestart(Server):
         super().__init__(start)
 
 
+class PanicsAfterRestart(Server):
+    def __init__(self, start):
+        super().__init__(start)
+        self.has_restarted = bool(start.entries)
+        if self.has_restarted:
+            pipe.write("S", self.voted_for, self.term, 1, 0, [])  # doesn't block
+
+    def status(self):
+        assert self.now == self.settings.now or not self.has_restarted, "after the save"
+        return super().status()
+
+
+class VotesEarly(Server):
+    """Sends its first vote before saving it, which does no harm unless it crashes in between."""
+
+    def answer_candidate(self, peer, m):
+        if m.term == 1:
+            pipe.send(peer, REQUEST_VOTE_REPLY, ACCEPTED, term=self.term)
+        super().answer_candidate(peer, m)
+
+
+class VotesEarlyAndForAnyLog(VotesEarly):
+    def answer_candidate(self, peer, m):
+        m.last_term = 99
+        super().answer_candidate(peer, m)
+
+
 pipe.serve(sys.argv[1], "1", globals()[sys.argv[1]])

@@ -31,13 +31,14 @@
 // Whichever event has been chosen so far, wrong_message() then reads the trace up to that event. It
 // looks for a message that contradicts its server's own state, such as an append that names the
 // wrong term for the preceding entry. The first one that the chosen event's server sent or received
-// replaces the choice. If a stall has no chosen event, any server's wrong message counts.
+// replaces the choice, if it is from the same term or its entries are still in the log. If a stall
+// has no chosen event, that holds for any server at the end of the run.
 //
 // For example, the last partition heals at 4 s, and the deadline is at 10 s, so the middle is at
 // 7 s. n1 has led since 4.3 s. n3 last answered at 3.5 s, although n1's appends have arrived every
 // 50 ms since 4.3 s. So n3 is blamed, at the first append after its last answer. If n3 had answered
-// once at 8 s, it wouldn't be blamed for its silence. And if n2, as an earlier leader, had sent n3
-// an append with a wrong preceding term at 2 s, the explanation would blame n2 for that instead.
+// once at 8 s, it wouldn't be blamed for its silence. And if n1 had sent n3 an append with a wrong
+// preceding term at 4.3 s, the explanation would blame n1 for that instead.
 //
 // A rule that relies on a missing event first asks whether the Raft reports such events at all.
 // Each rule returns a Statement with its evidence, which checker/statements.hpp verifies.
@@ -54,7 +55,7 @@ using WrongDecision = std::optional<Statement>;
 
 // Returns the first message before the event `before` that contradicts its server's own state, such
 // as a rejection of an append that fits the log. If `involving` names a server, only its messages
-// count, sent or received.
+// count, sent or received. A message counts only if it still matters at `before`.
 WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involving = nobody);
 
 // Blames the leader if a follower has failed on `arrival`, a heartbeat with a commit index beyond
@@ -72,5 +73,13 @@ WrongDecision missing_action(const TraceQueries& run);
 // Returns the input on which a server panicked or exited, if that ended the run. It blames the
 // message's sender only if that broke a rule, because a panic may come long after the mistake.
 WrongDecision cause_of_server_exit(const TraceQueries& run);
+
+// Returns why a client's operation was refused or timed out, if that has failed a step. It blames
+// nobody, because a correct cluster may do both.
+WrongDecision missed_answer(const TraceQueries& run);
+
+// Returns what was unusual about the message that led to a server's action, and which fault caused
+// that. Returns nullopt unless the message was late, duplicated, or from an earlier term.
+std::optional<Statement> unusual_input(const TraceQueries& run, Seq action);
 
 }  // namespace whitewater::kv::decisions

@@ -120,7 +120,9 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
                 .with_summary(
                     "{0.node} failed right after it had received {0.message} from {0.peer}.");
     else
-        statement.add("{0.node} failed", {run.cite(event.seq)});
+        statement.add("{0.node} failed", {run.cite(event.seq)})
+            .with_summary(event.kind == Kind::timer_fired ? "{0.node} failed when its timer fired."
+                                                          : "{0.node} failed at {0.time}.");
     if (event.kind == Kind::sync_done)
         statement.add(" when a write reached its disk,")
             .with_summary("{0.node} failed when a write reached its disk.");
@@ -165,7 +167,9 @@ WrongDecision cause_of_server_exit(const TraceQueries& run) {
             .with_summary("The Raft failed as soon as the administrator asked for {0.text}.");
     if (had_bad_disk(run, event.node)) return {};
     const Record& input = run[run.triggering_input(event.seq)];
-    if (input.kind == Kind::boot) return failed_start(run, input, exit_message);
+    // A server that has read its state back may still fail later in the same call.
+    const bool has_recovered = run.first(does(event.node, TraceKind::recovered), input.seq) != 0;
+    if (input.kind == Kind::boot && !has_recovered) return failed_start(run, input, exit_message);
     if (!run.index().server(event.node, event.seq).is_up || !run.sees({raft::Evidence::log}))
         return {};
     return failed_call(run, event, exit_message);

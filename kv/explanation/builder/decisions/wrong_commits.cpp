@@ -66,6 +66,7 @@ WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event
     if (names_no_entry) return unacknowledged_commit(run, arrival);
     if (confirms_log(run, arrival, index)) return {};
     return run.on_arrival(arrival.seq)
+        .about(event.seq)
         .add(" It committed entry {0.index}. Its log {1.log}, but the leader's {2.log}.",
              {run.cite(event.seq), run.state(event.node, event.seq),
               run.state(arrival.peer, arrival.msg)})

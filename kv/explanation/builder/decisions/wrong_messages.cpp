@@ -87,6 +87,7 @@ class WrongMessageFinder {
             if (last_rejection - reply.time <= run_[run_.end()].time - last_rejection) return {};
         }
         return run_.on_arrival(arrival.seq)
+            .about(reply.seq)
             .add(" It answered with {0.message}, although its log {1.log}.",
                  {run_.cite(reply.seq), run_.state(reply.node, arrival.seq)})
             .with_rule("A correct follower accepts an append if it has the entry before it (§3.5).")
@@ -114,6 +115,7 @@ class WrongMessageFinder {
             run_.index().server(arrival.peer, entry.seq).term_at(Index{entry.a});
         if (senders_term.value != entry.term) return {};
         return run_.on_arrival(arrival.seq)
+            .about(entry.seq)
             .add(" It appended entry {0.index}, although its stored log {1.log}.",
                  {run_.cite(entry.seq), run_.state(entry.node, arrival.seq)})
             .with_rule(
@@ -140,6 +142,7 @@ class WrongMessageFinder {
         const Term sent_term = view_at(run_[arrival.msg]).term_at(Index{truncation.a});
         if (entry.cause != arrival.seq || entry.term != sent_term.value) return {};
         return run_.on_arrival(arrival.seq)
+            .about(truncation.seq)
             .add(
                 " That message had term {0.term}, but {0.node} replaced its entries from "
                 "{1.index} on.",
@@ -160,6 +163,7 @@ class WrongMessageFinder {
         if (run_.last(does(role.node, TraceKind::voted).with(role.node).in_term(role.term)) != 0)
             return {};
         return run_.on_arrival(arrival.seq)
+            .about(role.seq)
             .add(" That message had term {0.term}, and {0.node} went on as a leader of that term.",
                  {run_.cite(role.seq)})
             .with_rule(
@@ -177,6 +181,7 @@ class WrongMessageFinder {
         if (vote.term == 0 || run_[arrival].term == 0) return {};
         if (run_.last(requests.in_term(vote.term), vote.seq) != 0) return {};
         return run_.on_arrival(arrival)
+            .about(vote.seq)
             .add(" It answered with {0.message}.", {run_.cite(vote.seq)})
             .with_rule("A correct voter grants a vote only in the term of the request (§3.4).")
             .with_summary(
@@ -233,6 +238,19 @@ class WrongMessageFinder {
     std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;
 };
 
+// Returns true if the wrong action can still matter at the event `later`. One that changed a log
+// does so until those entries are replaced, and any other until its term is over.
+bool still_matters(const TraceQueries& run, const Record& wrong, Seq later, NodeId involving) {
+    if (of_kind(TraceKind::appended, TraceKind::truncated)(wrong)) {
+        const Seq replaced = run.index().next(wrong.node, wrong.seq, [&](const Record& event) {
+            return has_kind(event, TraceKind::truncated) && event.a <= wrong.a;
+        });
+        return replaced == 0 || replaced >= later;
+    }
+    const Term term = run.index().server(wrong.node, wrong.seq).term;
+    return run.index().server(involving == nobody ? wrong.node : involving, later).term <= term;
+}
+
 }  // namespace
 
 WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involving) {
@@ -242,7 +260,10 @@ WrongDecision wrong_message(const TraceQueries& run, Seq before, NodeId involvin
         WrongDecision wrong = reader.read(run[seq]);
         if (!wrong) continue;
         const Record& event = run[wrong->seq];
-        if (involving == nobody || event.node == involving || event.peer == involving) return wrong;
+        const NodeId sender = run[run.triggering_input(event.seq)].peer;
+        const bool is_involved = involving == nobody || involving == event.node ||
+                                 involving == event.peer || involving == sender;
+        if (is_involved && still_matters(run, event, before - 1, involving)) return wrong;
     }
     return {};
 }

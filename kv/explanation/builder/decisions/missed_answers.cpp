@@ -1,0 +1,110 @@
+// Says why a client's operation was refused or timed out, as far as the trace shows that.
+#include "kv/explanation/builder/decisions/decisions.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+EventPattern of_operation(const EventPattern& pattern, const Record& event) {
+    return pattern.where(&EventPattern::operation, event.op.value);
+}
+
+// Describes the last request of an operation that reached no server.
+WrongDecision undelivered(const TraceQueries& run, const Record& result) {
+    const Seq sent = run.last(of_operation(sends(result.node, request), result), result.seq);
+    if (sent == 0) return {};
+    const Seq dropped = run.last(of_operation({Kind::drop, result.node}, result), result.seq);
+    Statement statement{dropped != 0 ? dropped : sent};
+    statement.add("No request of {0.node} reached a server", {run.cite(statement.seq)});
+    if (dropped == 0) return statement.add(" in time.");
+    const bool is_down = run[dropped].b == static_cast<std::uint64_t>(sim::DropCause::down);
+    return statement.add(is_down ? ": {0.peer} was down." : ": the one to {0.peer} was lost.",
+                         {run.cite(dropped)});
+}
+
+Statement refusal(const TraceQueries& run, const Record& reply) {
+    Statement statement{reply.seq};
+    statement.add("{0.node} refused {0.peer}'s last request as {1.role}",
+                  {run.cite(reply.seq), run.state(reply.node, reply.seq)});
+    const Record& overload = run[run.last(does(reply.node, TraceKind::overloaded), reply.seq)];
+    const Record& transfer = run[run.last(does(reply.node, TraceKind::transferring), reply.seq)];
+    const ServerView& server = run.index().server(reply.node, reply.seq);
+    if (overload.seq != 0 && overload.cause == reply.cause)
+        statement.add(", because it had too many uncommitted entries");
+    else if (server.role == Role::leader && transfer.term == server.term.value &&
+             transfer.peer != nobody)
+        statement.add(", while it was transferring leadership to {0.peer}",
+                      {run.cite(transfer.seq)});
+    // The peer of a call is the server that `via` names.
+    const Record& call = run[run.index().call(reply.op)->invoke];
+    if (call.peer != nobody) statement.add(", and 'via' asks only {0.peer}", {run.cite(call.seq)});
+    return statement.add(".");
+}
+
+// Returns true if some server of the run has had a lease, but this one had none at the arrival.
+bool lacks_lease(const TraceQueries& run, const Record& arrival) {
+    if (run.last(does(nobody, TraceKind::leased)) == 0) return false;
+    const Record& lease = run[run.last(does(arrival.node, TraceKind::leased), arrival.seq)];
+    return static_cast<std::int64_t>(lease.b) <= arrival.time.us;
+}
+
+// Describes a server that never responded to the request. The client gave up at `result`.
+Statement silence(const TraceQueries& run, const Record& arrival, const Record& result) {
+    Statement statement{arrival.seq};
+    statement.add("{0.node}, {1.role}, held {0.peer}'s request without responding",
+                  {run.cite(arrival.seq), run.state(arrival.node, arrival.seq)});
+    const Seq stop = run.index().next(arrival.node, arrival.seq, of_kind(Kind::crash, Kind::pause));
+    if (stop != 0 && stop < result.seq)
+        return statement.add(run[stop].kind == Kind::crash ? ", and crashed at {0.time}."
+                                                           : ", and was paused at {0.time}.",
+                             {run.cite(stop)});
+    statement.add(".");
+    const bool leads = run.index().server(arrival.node, arrival.seq).role == Role::leader;
+    const EventCount heard = run.count({Kind::deliver, arrival.node}, arrival.seq, result.seq);
+    const bool has_majority =
+        run.index().members(result.seq).is_met_by(heard.peers | NodeSet::of(arrival.node));
+    if (!leads || has_majority || !run.sees({raft::Evidence::members})) return statement;
+    const bool is_read = run.index().call(arrival.op)->proposals.empty();
+    statement.add(is_read && lacks_lease(run, arrival) ? " It had no lease, and no quorum:"
+                                                       : " It had no quorum:");
+    return statement.add(" it heard from no majority in the next {0.span}.", {heard});
+}
+
+WrongDecision reason_for(const TraceQueries& run, const Record& result) {
+    const EventPattern requests = of_operation(gets(nobody, request), result);
+    const Seq last_reply = run.last(of_operation(sends(nobody, reply), result), result.seq);
+    if (run.last(requests, result.seq) == 0) return undelivered(run, result);
+    if (ResultWord{result.label} == ResultWord::refused && last_reply != 0)
+        return refusal(run, run[last_reply]);
+    // Other servers may have refused the request, but only one that stayed silent explains why its
+    // outcome is unknown.
+    for (Seq seq = run.first(requests, 0); seq != 0 && seq < result.seq;
+         seq = run.first(requests, seq)) {
+        const Seq response = run.first(of_operation(sends(run[seq].node, reply), result), seq);
+        if (response == 0 || response > result.seq) return silence(run, run[seq], result);
+    }
+    const EventPattern losses = of_operation({Kind::drop}, result).labeled(reply);
+    if (const Seq lost = run.last(losses, result.seq); lost != 0)
+        return Statement{lost}.add("{0.node} responded to {0.peer}, but the response was lost.",
+                                   {run.cite(lost)});
+    return last_reply == 0 ? WrongDecision{} : refusal(run, run[last_reply]);
+}
+
+}  // namespace
+
+WrongDecision missed_answer(const TraceQueries& run) {
+    const sim::TraceFinding& finding = *run.index().finding();
+    if (finding.name != "outcome" || finding.event > run.end()) return {};
+    const Record& result = run[finding.event];
+    const auto word = static_cast<ResultWord>(result.label);
+    const bool is_missed = word == ResultWord::refused || word == ResultWord::timeout;
+    if (!has_kind(result, TraceKind::result) || !is_missed || !run.index().call(result.op))
+        return {};
+    WrongDecision reason = reason_for(run, result);
+    if (!reason) return {};
+    reason->cited_facts.push_back(run.cite(result.seq));
+    reason->gist = reason->form;
+    return reason;
+}
+
+}  // namespace whitewater::kv::decisions

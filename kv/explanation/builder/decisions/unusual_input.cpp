@@ -1,0 +1,103 @@
+// Says whether the message behind a decision was late, duplicated, or from an earlier term, and
+// why.
+#include <algorithm>
+#include <vector>
+
+#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "kv/explanation/claims/links.hpp"
+
+namespace whitewater::kv::decisions {
+
+namespace {
+
+// Returns the median time that the messages of the run were in flight.
+// REQUIRES: a message has arrived.
+Duration usual_latency(const TraceQueries& run) {
+    std::vector<Duration> latencies;
+    for (const Record& event : run.trace().records)
+        if (event.kind == Kind::deliver) latencies.push_back(event.time - run[event.msg].time);
+    const auto median = latencies.begin() + static_cast<std::ptrdiff_t>(latencies.size() / 2);
+    std::nth_element(latencies.begin(), median, latencies.end());
+    return *median;
+}
+
+// Returns the event that ends the fault, or the empty event if it never ends.
+const Record& end_of(const TraceQueries& run, const Record& fault) {
+    return run[run.index().next(fault.node, fault.seq, [&](const Record& event) {
+        return event.kind == Kind::fault_off && event.a == fault.a;
+    })];
+}
+
+// Returns true if the fault copied the message, or accounts for at least half of its time in
+// flight. So `slow n1 -> n2 by 1ms` isn't named for a message that a `hold` has kept for a second.
+bool accounts_for(const TraceQueries& run, const Record& fault, const Record& arrival,
+                  TrafficClaim::Fate fate) {
+    const Record& sent = run[arrival.msg];
+    const sim::Details details = run.index().details(fault.seq);
+    const bool pauses_receiver = fate == TrafficClaim::Fate::late &&
+                                 run.index().begins<Pause>(fault.seq) &&
+                                 details.nodes(sim::DetailKey::nodes).contains(arrival.node);
+    const bool hits_message = effect_on_messages(sim::row_of(fault)) == fate &&
+                              fault.seq < sent.seq && is_on_links(details, sent);
+    if (!pauses_receiver && !hits_message) return false;
+    const Record& end = end_of(run, fault);
+    if (end.seq != 0 && end.seq < sent.seq) return false;
+    if (fate == TrafficClaim::Fate::repeated) return true;
+    const Time kept_until = end.seq == 0 ? arrival.time : std::min(end.time, arrival.time);
+    const Duration kept = kept_until - std::max(sent.time, fault.time);
+    const std::optional<std::uint64_t> delay = details.find(sim::DetailKey::by_us);
+    const std::int64_t added = delay ? static_cast<std::int64_t>(*delay) : kept.us;
+    return 2 * added >= (arrival.time - sent.time).us;
+}
+
+// Ends a sentence about a late or duplicated message with the fault that caused this, and its line.
+void add_fault(const TraceQueries& run, const Record& arrival, TrafficClaim::Fate fate,
+               Statement& statement) {
+    Seq fault = arrival.seq;
+    do {
+        fault = run.last({Kind::fault_on}, fault - 1);
+    } while (fault != 0 && !accounts_for(run, run[fault], arrival, fate));
+    if (fault != 0) statement.add(", because of {0.text}", {run.cite(fault)});
+    Seq step = fault;
+    while (step != 0 && !run.index().is(step, TraceKind::step)) step = run[step].cause;
+    // The index of a step is its line.
+    if (run[step].a != 0) statement.add(" (line {0.index})", {run.cite(step)});
+    statement.add(".");
+}
+
+}  // namespace
+
+std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
+    const Record& arrival = run[run.triggering_input(action)];
+    if (arrival.kind != Kind::deliver || !is_node(arrival.node) || arrival.msg == 0) return {};
+    // Applying an entry follows from the log, whichever message has let the server get there.
+    if (run.index().is(action, TraceKind::applied)) return {};
+    const Record& sent = run[arrival.msg];
+    const auto kind = static_cast<MessageKind>(arrival.label);
+    const bool is_copy = shows(TrafficClaim::Fate::repeated, arrival);
+    const bool is_late = (arrival.time - sent.time).us > 5 * usual_latency(run).us;
+    // The term of a pre-vote needn't be that of its sender.
+    const bool is_outdated =
+        kind != pre_vote && kind != pre_vote_reply && arrival.term != 0 &&
+        arrival.term < run.index().server(arrival.node, arrival.seq).term.value;
+    if (!is_copy && !is_late && !is_outdated) return {};
+
+    Statement statement{arrival.seq};
+    statement.add("The message that {0.node} was handling, {0.message} from {0.peer},",
+                  {run.cite(arrival.seq), run.cite(sent.seq)});
+    const CitedFact flight = run.count(gets(arrival.node, kind), sent.seq, arrival.seq);
+    if (is_copy) {
+        statement.add(" was a duplicate of one that was sent {0.span} earlier", {flight});
+        add_fault(run, arrival, TrafficClaim::Fate::repeated, statement);
+    } else if (is_late) {
+        statement.add(" arrived late, after {0.span}", {flight});
+        add_fault(run, arrival, TrafficClaim::Fate::late, statement);
+    }
+    if (is_outdated)
+        statement.add(is_copy || is_late ? " It" : "")
+            .add(" was from the earlier term {0.term}, and {0.node} was already {1.role}.",
+                 {run.cite(arrival.seq), run.state(arrival.node, arrival.seq)});
+    return statement;
+}
+
+}  // namespace whitewater::kv::decisions

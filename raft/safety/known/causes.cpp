@@ -1,0 +1,72 @@
+// Finds the earliest violation that shares a term, a vote, an entry, or a configuration with
+// another.
+#include "raft/safety/known/causes.hpp"
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+namespace whitewater::raft {
+
+namespace {
+
+std::optional<std::size_t> position_named(const std::string& name) {
+    return name.empty() ? std::nullopt : std::optional<std::size_t>(std::stoul(name));
+}
+
+}  // namespace
+
+void Causes::add(const Violation& violation, const ObservedCluster& cluster) {
+    if (!has_room()) return;
+    Linked added{violation, position_named(hazards_.first_cause_of(violation, cluster)), {}, {}};
+    if (!violation.involved.empty()) {
+        const ObservedServer& server = cluster.servers[violation.involved.front().value];
+        added.term = server.term;
+        added.configuration = server.configuration;
+    }
+    if (!added.cause) added.cause = wrong_configuration_behind(added);
+    if (stake_of(violation) != AtRisk::everything)
+        hazards_.note(violation, std::to_string(violations_.size()), cluster);
+    violations_.push_back(std::move(added));
+}
+
+// A wrong configuration puts everything at risk, which `--known` accepts as a link to anything. For
+// blame, the effect must concern that term, or the server must still use that configuration.
+Causes::Position Causes::wrong_configuration_behind(const Linked& effect) const {
+    for (std::size_t position = 0; position < violations_.size(); ++position) {
+        const Linked& earlier = violations_[position];
+        const Violation& hazard = earlier.violation;
+        if (hazard.gravity != Gravity::hazard || stake_of(hazard) != AtRisk::everything) continue;
+        if (!can_lead_to(check_of(hazard), check_of(effect.violation))) continue;
+        if (hazard.involved.empty() || effect.violation.involved.empty()) continue;
+        const std::vector<EntryId>& entries = effect.violation.entries;
+        const bool is_same_term =
+            effect.term == earlier.term || (!entries.empty() && entries[0].term == earlier.term);
+        const bool is_still_in_use = effect.violation.involved[0] == hazard.involved[0] &&
+                                     effect.configuration == earlier.configuration;
+        if (is_same_term || is_still_in_use) return position;
+    }
+    return std::nullopt;
+}
+
+void Causes::stopped(const ObservedCluster& cluster) {
+    cause_of_stop_ = position_named(hazards_.cause_of(Symptom::stop, cluster));
+}
+
+std::vector<Violation> Causes::leading_to(std::uint64_t event) const {
+    std::vector<Position> effects;
+    for (std::size_t position = 0; position < violations_.size(); ++position)
+        if (violations_[position].violation.event == event) effects.emplace_back(position);
+    return chains_from(effects);
+}
+
+std::vector<Violation> Causes::chains_from(const std::vector<Position>& effects) const {
+    std::set<std::size_t> positions;
+    for (Position link : effects)
+        for (; link; link = violations_[*link].cause) positions.insert(*link);
+    std::vector<Violation> chains;
+    for (const std::size_t position : positions) chains.push_back(violations_[position].violation);
+    return chains;
+}
+
+}  // namespace whitewater::raft

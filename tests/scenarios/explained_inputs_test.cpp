@@ -1,0 +1,121 @@
+// A short explanation marks the event that it describes, and says what was unusual about its input.
+#include <gtest/gtest.h>
+
+#include "kv/explanation/claims/requests.hpp"
+#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "tests/scenarios/explained_run.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios::explained_inputs_test {
+namespace {
+
+using ::testing::IsNotSubstring;
+using ::testing::IsSubstring;
+
+constexpr std::size_t unwrapped = 1000;
+
+std::string short_text(const ExplainedRun& run) {
+    EXPECT_EQ(run.explanation.refuted, std::vector<std::string>{});
+    return to_text(short_explanation(findings_of(run.trace), run.trace, run.explanation), 0,
+                   unwrapped);
+}
+
+std::string short_text(const std::string& scenario) {
+    return short_text(explained(scenario_of(scenario), 1));
+}
+
+std::string marked_line(const std::string& text) {
+    const std::size_t start = text.find("\n>");
+    return start == std::string::npos ? "" : text.substr(start, text.find('\n', start + 1) - start);
+}
+
+const std::string deposed =
+    "elect n1\nc1 put x 1 -> ok\npartition n1 | n2 n3\nelect n2\nc1 put x 2 via n2 -> ok\n";
+
+TEST(MarkedEvent, IsTheStaleReadThatTheSentenceDescribes) {
+    const std::string text = short_text("nodes 3\nclients 2\nraft reads local\n" + deposed +
+                                        "delay reply from n1 to c2 by 30ms\nc2 get x via n1\n"
+                                        "wait 5ms\nc1 get x via n1\nwait 100ms\n");
+    EXPECT_TRUE(text.starts_with("c1's get of x returned")) << text;
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 serves c1's get x", marked_line(text));
+}
+
+TEST(MissedAnswer, ARefusalNamesTheRoleAndTheVia) {
+    const std::string text =
+        short_text("nodes 3\nelect n1\nc1 put x 1 -> ok\nc1 get x via n2 -> 1\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "as a follower in term 1, and 'via' asks only n2.", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "n2 sends reply to c1", marked_line(text));
+}
+
+TEST(MissedAnswer, AHeldReadLacksALeaseAndAQuorum) {
+    const std::string text = short_text(
+        "nodes 3\nraft reads lease\nelect n1\nc1 put x 1 -> ok\nclock n1 freezes\n"
+        "partition n1 | n2 n3\nelect n2\nc1 get x via n1 -> 2\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1, the leader of term 1, held c1's request", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "It had no lease, and no quorum", text);
+}
+
+TEST(MissedAnswer, AHeldWriteLacksOnlyAQuorum) {
+    const std::string text = short_text(
+        "nodes 3\nraft check-quorum off\nelect n1\nisolate n1\nc1 put x 1 via n1 -> ok\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "It had no quorum", text);
+}
+
+TEST(MissedAnswer, ALostRequestIsToldFromALostResponse) {
+    const std::string start = "nodes 3\nelect n1\n";
+    const std::string write = "c1 put x 1 via n1 -> ok\n";
+    EXPECT_PRED_FORMAT2(IsSubstring, "No request of c1 reached a server: n1 was down.",
+                        short_text(start + "crash n1\n" + write));
+    EXPECT_PRED_FORMAT2(IsSubstring, "No request of c1 reached a server: the one to n1 was lost.",
+                        short_text(start + "drop request from c1 to n1\n" + write));
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 responded to c1, but the response was lost.",
+                        short_text(start + "drop reply from n1 to c1\n" + write));
+}
+
+const std::string late_vote =
+    "nodes 3\nraft pre-vote off check-quorum off\nmutation count_stale_votes\n"
+    "slow n2 -> n1 by 1ms\nhold request_vote_reply from n2 to n1\n"
+    "drop request_vote from n2 n3 to n1\nisolate n3\nclock n2 freezes\n"
+    "await term of n1 >= 2 within 2s\nrelease\nwait 100ms\n";
+
+TEST(UnusualInput, ALateMessageHasItsFaultItsLineAndItsTerm) {
+    const std::string text = short_text(late_vote);
+    EXPECT_PRED_FORMAT2(IsSubstring, "a granted vote in term 1 from n2, arrived late", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "\"hold request_vote_reply from n2 to n1\" (line 5).", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "It was from the earlier term 1, and n1 was already", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "fault begins: hold", text);
+    EXPECT_PRED_FORMAT2(IsNotSubstring, "slow", text);
+}
+
+TEST(UnusualInput, ADuplicateHasItsFault) {
+    const std::string text = short_text(
+        "nodes 5\nraft pre-vote off\nmutation double_count_votes\ncrash n3 n4 n5\n"
+        "duplicate request_vote_reply from all to all\nwait 2s\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "was a duplicate of one that was sent", text);
+    EXPECT_PRED_FORMAT2(IsSubstring, "(line 5).", text);
+}
+
+TEST(UnusualInput, AnOrdinaryMessageGetsNoSentence) {
+    const std::string text =
+        short_text("nodes 3\nraft reads local\n" + deposed + "c1 get x via n1\nwait 50ms\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 answered a read", text);
+    EXPECT_PRED_FORMAT2(IsNotSubstring, "was handling", text);
+}
+
+TEST(SnapshotReply, MayBeAnAppendReplyThatFollowsAWrite) {
+    using enum raft::MessageKind;
+    const auto label = [](raft::MessageKind kind) { return static_cast<std::uint8_t>(kind); };
+    std::vector<sim::Record> events = {
+        {.seq = 1, .kind = sim::Kind::deliver, .label = label(install_snapshot), .node = node(5)},
+        {.seq = 2, .cause = 1, .kind = sim::Kind::sync_done, .node = node(5)},
+        {.seq = 3, .cause = 2, .kind = sim::Kind::send, .node = node(5)}};
+    const sim::Record arrival{.label = label(append_entries_reply), .peer = node(5), .msg = 3};
+    const auto event_at = [&](sim::Seq seq) { return events[seq - 1]; };
+    EXPECT_TRUE(kv::answers_snapshot(arrival, event_at));
+    events[0].label = label(append_entries);
+    EXPECT_FALSE(kv::answers_snapshot(arrival, event_at));
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::explained_inputs_test
