@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "raft/safety/known/causes.hpp"
 #include "raft/safety/old_signatures.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::raft {
 
@@ -90,6 +92,16 @@ const Checkers::Election* Checkers::election_in(Term term) const {
         if (e->term == term) return &*e;
     }
     return nullptr;
+}
+
+void Checkers::link_violations() {
+    ledger_.causes = std::make_shared<Causes>();
+}
+
+Causes Checkers::causes() const {
+    CHECK(ledger_.causes != nullptr, "link_violations() must come first");
+    ledger_.causes->stopped(observed());
+    return *ledger_.causes;
 }
 
 ObservedCluster Checkers::observed() const {

@@ -85,12 +85,8 @@ class Checkers {
     std::string known_cause_of(Symptom symptom) const {
         return ledger_.known_cause_of(symptom, observed());
     }
-    void link_violations() { ledger_.causes.emplace(); }
-    Causes causes() const {
-        Causes linked = ledger_.causes.value();
-        linked.stopped(observed());
-        return linked;
-    }
+    void link_violations();
+    Causes causes() const;
 
     ObservedServer& server(NodeId id) { return servers_[id.value]; }
     Findings& findings() { return ledger_.findings; }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "raft/safety/checkers.hpp"
+#include "raft/safety/known/causes.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

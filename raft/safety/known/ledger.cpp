@@ -2,6 +2,7 @@
 #include "raft/safety/known/ledger.hpp"
 
 #include "raft/judge/table.hpp"
+#include "raft/safety/known/causes.hpp"
 
 namespace whitewater::raft {
 

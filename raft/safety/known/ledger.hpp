@@ -1,6 +1,7 @@
 // Judges the violations of one run as the checkers report them.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -10,10 +11,11 @@
 #include "raft/judge/fact_set.hpp"
 #include "raft/judge/traits.hpp"
 #include "raft/safety/findings.hpp"
-#include "raft/safety/known/causes.hpp"
 #include "raft/safety/known/known_hazards.hpp"
 
 namespace whitewater::raft {
+
+class Causes;
 
 // Says why a violation can do no harm in its situation, worded to follow "That is harmless". Such a
 // violation is only advice. If this is empty, the violation is as severe as its check says.
@@ -41,7 +43,7 @@ class Ledger {
 
     Traits traits;
     Findings findings;
-    std::optional<Causes> causes;  // only if a run is being explained
+    std::shared_ptr<Causes> causes;  // null unless a run is being explained
 
   private:
     KnownHazards known_hazards_;
