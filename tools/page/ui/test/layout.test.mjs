@@ -70,7 +70,8 @@ test('there are rows for faults only if faults are visible', async () => {
     const { axis } = app.model;
     app.model.set({ from: axis.position(first), to: axis.position(last) });
     app.model.flush();
-    return app.spacetime.layout.faultRows.length;
+    const { faultRows, spotlightRows } = app.spacetime.layout;
+    return faultRows.length + spotlightRows.size;
   }, [from, to]);
   assert.equal(await rows(1, 200), 0, 'before the partition');
   assert.equal(await rows(240, 300), 1, 'while it is active');

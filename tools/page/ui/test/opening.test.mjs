@@ -87,7 +87,7 @@ test('a stored link to a step still shows that step, the cluster, and the logs',
 });
 
 test('the ruler has round times, which stand at their places at each zoom', async () => {
-  const { page, close } = await open(chrome, stale);
+  const { page, close } = await open(chrome, stale, { hash: 'axis=squeezed' });
   for (const { text } of await rulerLabels(page)) assert.match(text, /^0(\.\d\d?5?)?\u202fs$/);
   for (let zoom = 0; zoom < 10; ++zoom) {
     const labels = await rulerLabels(page);

@@ -5,6 +5,12 @@ export interface Place {
   y: number;
 }
 
+// A rectangle. Its place is its top left corner.
+export interface Box extends Place {
+  width: number;
+  height: number;
+}
+
 export function awayFromRun(place: Place, run: Place[]): number {
   return Math.min(...run.map((from, i) => awayFromLine(place, from, run[i + 1] ?? from)));
 }

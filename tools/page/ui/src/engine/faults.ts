@@ -89,8 +89,7 @@ export class Faults {
 
   // Returns the faults that were active or happened between two events, without the tricks.
   between(first: Seq, last: Seq): Fault[] {
-    return this.all.filter((f) => !f.isTrick &&
-      f.on <= last && (f.off === 0 ? f.lasts || f.on >= first : f.off >= first));
+    return this.all.filter((fault) => !fault.isTrick && isBetween(fault, first, last));
   }
 
   // Returns the nodes whose links were healed between the start of a fault and `seq`. The fault
@@ -127,6 +126,11 @@ export class Faults {
       .filter((group) => group.length > 0);
     return (this.known = { seq, active, groups });
   }
+}
+
+// Returns true if the fault was active or happened between two events.
+export function isBetween({ on, off, lasts }: Fault, first: Seq, last: Seq): boolean {
+  return on <= last && (off === 0 ? lasts || on >= first : off >= first);
 }
 
 // Returns the nodes that a cut isolates. They are at both of its ends: "cut n1 <-> n1 n2 n3".

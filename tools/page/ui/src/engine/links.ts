@@ -29,43 +29,44 @@ export class Links {
     return this.rulesAt(seq).find((rule) => rule.covers(from, to)) ?? open;
   }
 
+  // Returns all faults on that link after `seq`, also those that only duplicate messages.
+  faultsOn(from: number, to: number, seq: Seq): Fault[] {
+    return this.faults.activeAt(seq).filter((fault) =>
+      coverageOf(fault, this.faults.healedNodes(fault, seq))(from, to));
+  }
+
   // Remembers the last rules, because drawing one moment asks for every link.
   private rulesAt(seq: Seq): Rule[] {
     if (this.known.seq === seq) return this.known.rules;
-    const rules = this.faults.activeAt(seq).flatMap((fault) =>
-      ruleOf(fault, this.faults.healedNodes(fault, seq)) ?? []);
+    const rules = this.faults.activeAt(seq).flatMap((fault) => {
+      const state = stateOf(fault);
+      const covers = coverageOf(fault, this.faults.healedNodes(fault, seq));
+      return state ? [{ state, fault, covers }] : [];
+    });
     rules.sort((a, b) => severity.indexOf(a.state) - severity.indexOf(b.state));
     this.known = { seq, rules };
     return rules;
   }
 }
 
-// Returns what a fault does to links, or undefined if it is about something else. Follows
-// sim/network/faults.cpp.
-function ruleOf(fault: Fault, healed: number[]): Rule | undefined {
+// Returns a test for the links that a fault acts on. Follows sim/network/faults.cpp.
+function coverageOf(fault: Fault, healed: number[]): Rule['covers'] {
   const isHealed = (from: number, to: number) => healed.includes(from) || healed.includes(to);
   if (fault.kind === 'partition') {
     const { groups } = fault;
     const isIn = (node: number) => groups.some((group) => group.includes(node));
     const areTogether = (from: number, to: number) =>
       groups.some((group) => group.includes(from) && group.includes(to));
-    return {
-      state: 'cut', fault, covers: (from, to) =>
-        isIn(from) && isIn(to) && !areTogether(from, to) && !isHealed(from, to),
-    };
+    return (from, to) => isIn(from) && isIn(to) && !areTogether(from, to) && !isHealed(from, to);
   }
-  const state = stateOf(fault);
-  if (!state) return undefined;
   // Only its own heal reconnects an isolated node.
   const isolated = isolatedBy(fault);
   const isIsolation = isolated.length > 0;
   const left = isIsolation ? isolated.filter((node) => !healed.includes(node)) : fault.from;
   const right = isolated === fault.to ? fault.from : fault.to;
-  return {
-    state, fault, covers: (from, to) => (isIsolation || !isHealed(from, to)) &&
-      ((left.includes(from) && right.includes(to)) ||
-        (fault.isBothWays && left.includes(to) && right.includes(from))),
-  };
+  return (from, to) => (isIsolation || !isHealed(from, to)) &&
+    ((left.includes(from) && right.includes(to)) ||
+      (fault.isBothWays && left.includes(to) && right.includes(from)));
 }
 
 function stateOf({ kind, messages, nth, share }: Fault): LinkState | undefined {
@@ -73,5 +74,5 @@ function stateOf({ kind, messages, nth, share }: Fault): LinkState | undefined {
   if (kind === 'drop' || kind === 'damage')
     return messages === 'any' && nth === 0 && share === 100 ? 'cut' : 'lossy';
   if (kind === 'slow' || kind === 'delay' || kind === 'hold') return 'slow';
-  return kind === 'cut' ? 'cut' : undefined;
+  return kind === 'cut' || kind === 'partition' ? 'cut' : undefined;
 }

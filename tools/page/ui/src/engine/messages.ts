@@ -19,7 +19,7 @@ export class Messages {
   private readonly emptyAppend: number;
 
   constructor(
-    private readonly events: Events, private readonly names: Names, kinds: Kinds,
+    private readonly events: Events, private readonly names: Names, private readonly kinds: Kinds,
     private readonly details: Details, private readonly hidesLog: boolean) {
     for (const kind of ['deliver', 'drop'])
       kinds.of(kind).forEach((seq) => {
@@ -68,6 +68,19 @@ export class Messages {
 
   isLost(send: Seq): boolean {
     return this.end[send] !== 0 && this.events.kind[this.end[send]] === this.drop;
+  }
+
+  // Returns the microseconds between the sending of a message and this delivery or loss.
+  transitTime(end: Seq): number {
+    return this.events.time[end] - this.events.time[this.events.msg[end]];
+  }
+
+  // Returns true if a message took several times as long as the median of a sample.
+  isLate(end: Seq): boolean {
+    const deliveries = this.kinds.of('deliver');
+    const sample = Float64Array.from({ length: 101 }, (_, i) =>
+      this.transitTime(deliveries[Math.floor((i * deliveries.length) / 101)]));
+    return this.transitTime(end) > 4 * sample.sort()[50];
   }
 
   // Returns what a reply says, such as "granted", or undefined if the trace doesn't know.

@@ -1,6 +1,8 @@
 // Words for the parts of events. The module makes the sentence for a whole event.
+import { nameOf } from './names.js';
+import type { Operation } from './operations.js';
 import type { Run } from './run.js';
-import { printable } from './text.js';
+import { printable, quotedWord } from './text.js';
 import { formatTime } from './time_format.js';
 import { exact, type Seq } from './trace.js';
 
@@ -9,6 +11,18 @@ export function operationText(run: Run, op: number): string {
   const operation = run.operations.of(op);
   if (operation) return printable(operation.words);
   return op === 0 ? '–' : `operation ${exact(run.trace, op).toString(16)}`;
+}
+
+// Returns an operation with its outcome, such as "put x 1 → ok".
+export function outcomeText({ outcome, value, words }: Operation): string {
+  const known = outcome === 'value' ? quotedWord(value) : outcome.replaceAll('_', ' ');
+  return `${printable(words)} → ${outcome === '' || outcome === 'timeout' ? '?' : known}`;
+}
+
+// Returns a message with its sender, such as "n2’s append entries reply".
+export function messageText(run: Run, send: Seq): string {
+  const kind = run.label(send).replace('other', 'message').replaceAll('_', ' ');
+  return `${nameOf(run.trace.events.node[send])}’s ${kind}`;
 }
 
 // Formats a number of an event. Small negative numbers, stored in two's complement, get a sign.

@@ -4,7 +4,7 @@ import type { Landmark } from '../engine/landmarks.js';
 import { nameOf } from '../engine/names.js';
 import { beside } from '../engine/rows.js';
 import type { Seq } from '../engine/trace.js';
-import { modes, modeNames } from './axis.js';
+import { modeNames } from './axis.js';
 import { copyLink, exports } from './exports.js';
 import { layers, type Model } from './model.js';
 import type { Page } from './page.js';
@@ -70,7 +70,9 @@ function moves(model: Model): Action[] {
 }
 
 function views(model: Model): Action[] {
+  const { modes } = model;
   return [
+    { name: 'Show everything, or focus on the explanation', key: 'a', run: () => refocus(model) },
     { name: 'Why did this happen?', key: 'w', run: () => model.inspect({ tab: 'why' }) },
     { name: 'Timeline', key: 't', run: () => model.inspect({ tab: 'timeline' }) },
     { name: 'Event details', key: 'i', run: () => model.inspect({ tab: 'event' }) },
@@ -93,6 +95,11 @@ function views(model: Model): Action[] {
     ...layers.map((layer) => ({ name: `Show or hide ${layer}`, run: () => model.toggle(layer) })),
     { name: 'Search', key: '/', run: () => startSearch(model) },
   ];
+}
+
+function refocus(model: Model): Outcome {
+  if (model.spotlight.isEmpty) return 'This run has no explanation to focus on.';
+  model.set({ isFocused: !model.view.isFocused });
 }
 
 function goToEffect(model: Model): Outcome {

@@ -4,8 +4,9 @@ import type { Theme } from '../drawing/theme.js';
 import { shortened } from '../engine/text.js';
 import { formatTime } from '../engine/time_format.js';
 import { eventText } from '../engine/words.js';
+import { diagramLegend } from '../watch/legend.js';
 import { type Action, actionsOf, keyLabel } from './actions.js';
-import { type Mode, modes, modeNames } from './axis.js';
+import { type Mode, modeNames } from './axis.js';
 import { ClusterView } from './cluster.js';
 import { Inspector } from './inspector.js';
 import { LogsView } from './logs_view.js';
@@ -103,12 +104,13 @@ export class App implements Page {
     const has = (...keys: string[]) => !changed || keys.some((key) => changed.has(key));
     const { model, player } = this;
     if (has('theme')) this.host.chooseTheme(model.view.theme);
-    if (has('axis', 'panel', 'showsCluster', 'hidden', 'query')) this.renderControls();
+    if (has('axis', 'panel', 'showsCluster', 'hidden', 'query', 'isFocused')) this.renderControls();
     if (has('panel', 'showsCluster')) {
       this.cluster.stage.layOut(model.moment, { style: 'panel', servers: model.servers });
       this.logs.layOut();
     }
-    if (has('axis', 'from', 'to', 'node', 'hidden', 'theme')) this.spacetime.drawStill(this.theme);
+    if (has('axis', 'from', 'to', 'node', 'hidden', 'theme', 'isFocused'))
+      this.spacetime.drawStill(this.theme);
     if (has('seq', 'panel', 'query', 'found')) this.renderMoment();
     this.spacetime.drawMoving(this.theme, player.at);
     if (model.view.showsCluster) this.cluster.draw(this.theme, player.moment);
@@ -163,6 +165,7 @@ export class App implements Page {
     }
     for (const button of this.buttons('panel'))
       button.ariaPressed = String(view.panel === button.dataset.panel);
+    byId('show-all').ariaPressed = String(!view.isFocused);
     this.axisBox.value = view.axis;
     if (document.activeElement !== this.searchBox) this.searchBox.value = view.query;
     this.renderPanels();
@@ -174,6 +177,7 @@ export class App implements Page {
     const height = isTable ? 320 : Math.min(320, 88 + 32 * run.servers.length);
     this.element.style.setProperty('--logs', `${height}px`);
     this.element.style.setProperty('--servers', String(run.servers.length));
+    this.element.style.setProperty('--faults', String(this.model.spotlight.faults.length));
     this.element.classList.toggle('without-cluster', !view.showsCluster);
     this.element.classList.toggle('without-panel', view.panel === 'none');
     byId('show-cluster').ariaPressed = String(view.showsCluster);
@@ -187,8 +191,10 @@ export class App implements Page {
 
   private buildControls(): void {
     const { axisBox, model, searchBox } = this;
-    axisBox.append(...modes.map((mode) => h('option', { value: mode }, modeNames[mode])));
+    axisBox.append(...model.modes.map((mode) => h('option', { value: mode }, modeNames[mode])));
     axisBox.addEventListener('change', () => model.set({ axis: axisBox.value as Mode }));
+    byId('show-all').hidden = model.spotlight.isEmpty;
+    byId('legend').append(...diagramLegend(model.run, model.spotlight));
     byId('layers').append(...layers.map((layer) =>
       h('button', { class: 'chip', 'data-layer': layer, click: () => model.toggle(layer) },
         h('span', { class: `w-symbol ${layer}` }), layer)));

@@ -1,15 +1,16 @@
 // Maps events to horizontal positions: by simulated time, with idle time shortened, by event order,
-// or by depth in the chain of causes.
+// or by depth in the chain of causes. A failure also has an axis that spreads out its explanation.
+import { oncePer } from '../engine/once.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 
-export const modes = ['squeezed', 'real', 'order', 'depth'] as const;
+export const modes = ['stretched', 'squeezed', 'real', 'order', 'depth'] as const;
 export type Mode = (typeof modes)[number];
 
 export const modeNames: Record<Mode, string> = {
   squeezed: 'idle time shortened', real: 'simulated time', order: 'event order',
-  depth: 'causal depth',
+  depth: 'causal depth', stretched: 'explanation stretched',
 };
 
 export class Axis {
@@ -17,11 +18,13 @@ export class Axis {
   private readonly at: ArrayLike<number>; // by seq; increasing, except by depth
   private readonly reached: ArrayLike<number>; // the highest position up to each event
 
-  constructor(private readonly run: Run, readonly mode: Mode) {
+  // The mode `stretched` moves the `anchors` apart. REQUIRES: they are sorted.
+  constructor(private readonly run: Run, readonly mode: Mode, anchors: Seq[] = []) {
     const { events } = run.trace;
     const builders = {
       real: () => events.time,
       squeezed: () => squeezed(events.time),
+      stretched: () => stretched(squeezed(events.time), anchors),
       order: () => Uint32Array.from({ length: events.count + 1 }, (_, seq) => seq),
       depth: () => depths(run),
     };
@@ -40,7 +43,7 @@ export class Axis {
   }
 
   get isTimed(): boolean {
-    return this.mode === 'real' || this.mode === 'squeezed';
+    return this.mode !== 'order' && this.mode !== 'depth';
   }
 
   // Returns what the ruler reads at a position: microseconds, an event's number, or a depth.
@@ -50,7 +53,7 @@ export class Axis {
 
   // Returns the position at which the ruler has this reading.
   positionOfReading(reading: number): number {
-    if (this.mode !== 'squeezed') return reading;
+    if (this.mode === 'real' || !this.isTimed) return reading;
     const { time } = this.run.trace.events;
     const before = this.run.seqAt(reading);
     const start = this.position(before);
@@ -73,7 +76,7 @@ export class Axis {
 }
 
 // Positions by time, but with long gaps shortened logarithmically.
-function squeezed(times: Float64Array): Float64Array {
+const squeezed = oncePer((times: Float64Array): Float64Array => {
   const gaps: number[] = [];
   const step = Math.max(1, Math.floor(times.length / 20_000));
   for (let seq = 2; seq < times.length; seq += step) {
@@ -84,6 +87,20 @@ function squeezed(times: Float64Array): Float64Array {
   const usual = 3 * (sorted[sorted.length >> 1] ?? 1);
   return positionsOf(times, new Float64Array(times.length), (gap) =>
     (gap <= usual ? gap : usual * (1 + 0.4 * Math.log2(gap / usual))));
+});
+
+// Widens each gap between two anchors by the same amount, so that a reply and the decision that it
+// causes at the same instant get separate places, even if the harm follows a minute later.
+function stretched(positions: Float64Array, anchors: Seq[]): Float64Array {
+  const span = positions[anchors.at(-1) ?? 0] - positions[anchors[0] ?? 0];
+  const extra = Math.max(span, 1000) / Math.max(1, anchors.length - 1);
+  const moved = positions.slice();
+  for (const [i, start] of anchors.entries()) {
+    const end = anchors[i + 1] ?? moved.length;
+    const slope = end < moved.length ? extra / (end - start) : 0;
+    for (let seq = start; seq < end; ++seq) moved[seq] += i * extra + slope * (seq - start);
+  }
+  return moved;
 }
 
 function positionsOf(

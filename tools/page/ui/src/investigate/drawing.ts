@@ -1,5 +1,5 @@
 // The data and functions that the parts of the space-time diagram share.
-import type { LabelSpace } from '../drawing/geometry.js';
+import type { Box, LabelSpace } from '../drawing/geometry.js';
 import type { Pen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
 import type { Seq } from '../engine/trace.js';
@@ -24,6 +24,11 @@ export interface Picture {
   last: Seq;
   hits: Hit[];
   labels: LabelSpace;
+  callouts: Box[]; // the labels of the spotlight, which nothing may cover
+}
+
+export function xOf({ layout, model }: Picture, seq: Seq): number {
+  return layout.x(model.axis.position(seq));
 }
 
 export function point(picture: Picture, seq: Seq, x: number, y: number): void {

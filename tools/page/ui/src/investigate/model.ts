@@ -4,9 +4,10 @@ import type { Report } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import type { Moment } from '../stage/moment.js';
-import { Axis, type Mode } from './axis.js';
+import { Axis, type Mode, modes } from './axis.js';
 import { Search } from './search.js';
 import { serversBySide } from './server_order.js';
+import { Spotlight } from './spotlight.js';
 
 export const tabs = ['timeline', 'explain', 'event', 'why', 'node', 'notes'] as const;
 export const layers = ['votes', 'entries', 'heartbeats', 'clients', 'replies', 'disk'] as const;
@@ -24,6 +25,7 @@ export interface View {
   node: number; // the server in the Node tab; 0: none selected
   panel: Panel; // below the diagram
   showsCluster: boolean;
+  isFocused: boolean; // everything but the spotlight is dimmed
   hidden: Layer[];
   query: string;
   theme: 'auto' | 'light' | 'dark';
@@ -40,6 +42,8 @@ export class Model {
   verdictEvent: Seq = 0; // the event of the finding that determines the verdict
   readonly openingEvent: Seq; // where a failure opens: at its cause, if that is known
   readonly servers: number[]; // in the order of their rows
+  readonly spotlight: Spotlight;
+  readonly modes: Mode[]; // of the axis
   hovered: Seq = 0; // the event under the pointer; not part of the URL
   private readonly listeners: ((changed: Set<Change>) => void)[] = [];
   private changed = new Set<Change>();
@@ -51,11 +55,14 @@ export class Model {
     this.verdictEvent = verdictEvent <= run.last ? verdictEvent : 0;
     this.openingEvent = (report.exit !== 0 && report.cause) || this.verdictEvent;
     this.servers = serversBySide(run, this.verdictEvent || run.last);
+    this.spotlight = new Spotlight(run, report, this.verdictEvent);
+    this.modes = modes.filter((mode) => mode !== 'stretched' || !this.spotlight.isEmpty);
     this.axis = new Axis(run, 'squeezed');
     this.search = new Search(run, () => this.note('found'));
     this.view = {
       seq: run.last, axis: 'squeezed', from: 0, to: this.axis.total, tab: 'timeline', node: 0,
       panel: 'none', showsCluster: false, hidden: [], query: '', theme: 'auto', notes: [],
+      isFocused: false,
     };
   }
 
@@ -70,11 +77,23 @@ export class Model {
       const { exit, explanation } = this.report;
       view.seq = this.openingEvent || this.run.last;
       view.tab ??= exit === 0 || explanation.length === 0 ? 'timeline' : 'explain';
+      if (view.from === undefined && view.axis === undefined) this.frameSpotlight(view);
     }
     if (view.from === undefined && view.axis === undefined)
       Object.assign(view, this.windowAround(Math.min(view.seq, this.run.last)));
     this.set(view);
     this.flush();
+  }
+
+  // Adds the axis and the window that show the whole spotlight, with room for labels at both sides.
+  private frameSpotlight(view: Partial<View>): void {
+    const { anchors, isEmpty } = this.spotlight;
+    if (isEmpty) return;
+    this.set({ axis: 'stretched' });
+    const [first, last] = [anchors[0], anchors.at(-1)!].map((seq) => this.axis.position(seq));
+    const margin = Math.max(1000, (last - first) / 7);
+    view.from = Math.max(0, first - margin);
+    view.to = Math.min(this.axis.total, last + margin);
   }
 
   // Returns a window in which single events can be told apart. For a short run, that is all of it.
@@ -93,6 +112,7 @@ export class Model {
   }
 
   set(patch: Partial<View>): void {
+    if (patch.axis && !this.modes.includes(patch.axis)) patch.axis = 'squeezed';
     if (patch.axis !== undefined && patch.axis !== this.view.axis) this.changeAxis(patch);
     if (patch.query !== undefined && patch.query !== this.view.query)
       this.search.begin(patch.query);
@@ -152,7 +172,7 @@ export class Model {
     const first = this.axis.seqAt(this.view.from);
     const last = this.axis.seqAt(this.view.to);
     const wasWhole = this.view.from <= 0 && this.view.to >= this.axis.total;
-    this.axis = new Axis(this.run, patch.axis!);
+    this.axis = new Axis(this.run, patch.axis!, this.spotlight.anchors);
     patch.from ??= wasWhole ? 0 : this.axis.position(first);
     patch.to ??= wasWhole ? this.axis.total : Math.max(patch.from + 1, this.axis.position(last));
     const at = this.axis.position(Math.min(this.run.last, patch.seq ?? this.view.seq));

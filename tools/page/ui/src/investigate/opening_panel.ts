@@ -13,10 +13,11 @@ export class OpeningPanel {
 
   constructor(
     private readonly model: Model, private readonly opening: Opening, showSteps: () => void) {
+    this.links[opening.evidence.indexOf(model.spotlight.decisive)]?.classList.add('decisive');
     const steps = formatCount(model.report.explanation.length, 'step');
     this.element = h('div', { class: 'opening' },
       h('h3', { class: 'bad' }, headingOf(opening)),
-      h('p', { class: 'lead' }, shortened(opening.gist)),
+      opening.gist !== '' && h('p', { class: 'lead' }, shortened(opening.gist)),
       h('ol', { class: 'chain' }, ...this.links),
       h('button', { class: 'plain', click: showSteps }, `The whole story (${steps})`));
   }

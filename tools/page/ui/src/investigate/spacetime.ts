@@ -8,49 +8,64 @@ import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Seq } from '../engine/trace.js';
 import { drawIcon } from '../panels/icons.js';
-import { type Hit, type Picture, point } from './drawing.js';
+import { FadedPen } from '../stage/faded_pen.js';
+import { type Picture, point, xOf } from './drawing.js';
 import { type Layout, type Lane } from './lanes.js';
 import type { Layer, Model } from './model.js';
-import { ticksBetween } from './ruler.js';
+import { distortions, pieceWidth, ticksBetween } from './ruler.js';
 import { drawFaults, drawPartitions } from './spacetime_faults.js';
 import { drawClients, drawSteps } from './spacetime_inputs.js';
+import { planSpotlight } from './spacetime_spotlight.js';
 
 // With more events than this in the window, draw fewer messages, and then only event density.
 const mostMessages = 3000;
 
-export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layout): Hit[] {
+export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layout): Picture {
   const { axis, view } = model;
   const picture: Picture = {
-    model, pen, theme, layout, hits: [], labels: new LabelSpace(),
+    model, pen, theme, layout, hits: [], callouts: [], labels: new LabelSpace(),
     first: Math.max(1, axis.seqAt(view.from) + (view.from > 0 ? 1 : 0)),
     last: Math.min(model.run.last, axis.seqAt(view.to)),
   };
   if (axis.mode === 'depth') [picture.first, picture.last] = [1, model.run.last];
   const { left, width, top, bottom } = layout;
+  // Dimming would leave nothing to look at in a window far from the explanation.
+  const isDimmed = view.isFocused && model.spotlight.overlaps(picture.first, picture.last);
+  const dimmed = (alpha: number): Picture =>
+    (isDimmed ? { ...picture, pen: new FadedPen(pen, alpha, 0.75) } : picture);
+  const [context, background] = [dimmed(0.4), dimmed(0.14)];
+  const isDense = picture.last - picture.first > mostMessages * (isDimmed ? 1 : 4);
+  const drawSpotlight = planSpotlight(picture);
   drawRuler(picture);
+  let omittedFaults = 0;
   pen.clip(left - 6, 0, width, bottom, () => {
-    drawSteps(picture);
-    drawFaults(picture);
+    drawSteps(context);
+    omittedFaults = drawFaults(context);
   });
   const fixed = picture.hits.length;
   pen.clip(left - 6, top, width, bottom - top, () => {
-    for (const lane of layout.lanes.values()) drawLane(picture, lane);
-    drawPartitions(picture);
-    if (picture.last - picture.first <= mostMessages * 4) drawMessages(picture);
-    else drawDensity(picture);
-    drawClients(picture);
-    drawMarks(picture);
-    for (const lane of layout.lanes.values()) nameTerms(picture, lane);
+    for (const lane of layout.lanes.values()) drawLane(context, lane);
+    drawPartitions(picture, context.pen);
+    if (isDense) drawDensity(context);
+    else drawMessages(background);
+    drawClients(context);
+    if (isDense) drawRareMarks(context);
+    else drawMarks(context);
+    for (const lane of layout.lanes.values()) nameTerms(context, lane);
   });
   const isOut = (y: number) => y < top || y > bottom;
   picture.hits = picture.hits.filter(({ y, y2 }, i) => i < fixed || !isOut(y) || !isOut(y2));
-  pen.clip(left - 6, 0, width, bottom, () => drawViolations(picture));
-  drawGutter(picture);
-  return picture.hits;
+  pen.clip(left - 6, 0, width, bottom, () => {
+    drawViolations(picture, context.pen);
+    drawSpotlight();
+  });
+  drawGutter(picture, omittedFaults);
+  return picture;
 }
 
-function drawGutter({ pen, theme, layout, model, first, last }: Picture): void {
-  const { run, view } = model;
+function drawGutter(picture: Picture, omittedFaults: number): void {
+  const { pen, theme, layout, model, first, last } = picture;
+  const { run, view, spotlight } = model;
   let free = -Infinity; // skip names that would overlap, if there are many lanes
   for (const lane of layout.lanes.values()) {
     const { address, y, height } = lane;
@@ -59,16 +74,20 @@ function drawGutter({ pen, theme, layout, model, first, last }: Picture): void {
     const isServer = run.servers.includes(address);
     const isChosen = view.node === address;
     if (isChosen) pen.rect(4, y - 10, 40, 20, { fill: theme.lane, radius: 5 });
+    const isDeciding = address === spotlight.server;
+    if (isDeciding) pen.rect(6, y - 9, 36, 18, { fill: theme.bad, radius: 5 });
     pen.text(12, y, nameOf(address), {
-      color: isServer ? theme.ink : theme.message.client,
+      color: isDeciding ? theme.paper : theme.ink,
       size: isServer ? 13 : height < 12 ? 9 : 11,
       weight: isServer ? 600 : 500,
     });
     const versions = isServer && height > 28 && run.versionsBetween(address, first, last);
     if (versions) pen.text(12, y + 15, versions, { color: theme.quiet, size: 9.5 });
   }
-  if (layout.faultRows.length > 0)
-    pen.text(12, layout.faultRows[0], 'faults', { color: theme.quiet, size: 10.5 });
+  const rows = [...layout.spotlightRows.values(), ...layout.faultRows];
+  if (omittedFaults > 0)
+    pen.text(2, rows.pop()!, `+${omittedFaults} more`, { color: theme.fault, size: 9.5 });
+  if (rows.length > 0) pen.text(12, rows[0], 'faults', { color: theme.quiet, size: 10.5 });
   pen.text(12, layout.steps, 'steps', { color: theme.quiet, size: 10.5 });
 }
 
@@ -77,7 +96,12 @@ function drawRuler({ pen, theme, layout, model }: Picture): void {
   const style = { color: theme.quiet, size: 10.5, align: 'center' as const };
   for (const { x, label } of ticksBetween(model.axis, layout, left, layout.x(model.view.to))) {
     pen.line(x, 22, x, bottom + 3, { stroke: theme.line, width: 1, alpha: 0.6 });
-    if (x + pen.measure(label, style) / 2 < width) pen.text(x, ruler, label, style);
+    if (x + pen.measure(label, style) / 2 < width) pen.text(x, ruler + 3, label, style);
+  }
+  for (const { x, isCompressed } of distortions(model.axis, layout)) {
+    if (!isCompressed) pen.rect(x, bottom + 2, pieceWidth, 3, { fill: theme.faint });
+    for (let offset = 0; isCompressed && offset < pieceWidth; offset += 3)
+      pen.rect(x + offset, bottom + 1, 1, 6, { fill: theme.quiet });
   }
 }
 
@@ -242,7 +266,7 @@ function drawMessage(picture: Picture, send: Seq, end: Seq, isCrowded: boolean):
 // Draws the number of events over time, for windows in which single events can't be told apart.
 function drawDensity({ model, pen, theme, layout, first, last }: Picture): void {
   const bins = Math.max(1, Math.floor((layout.width - layout.left) / 3));
-  const step = Math.max(1, Math.floor((last - first) / 120_000));
+  const step = Math.max(1, Math.floor((last - first) / 15_000));
   for (const lane of layout.lanes.values()) {
     const own = model.run.eventsAt(lane.address);
     const counts = new Uint32Array(bins);
@@ -265,9 +289,7 @@ function drawDensity({ model, pen, theme, layout, first, last }: Picture): void 
 
 function drawMarks(picture: Picture): void {
   const { model, first, last } = picture;
-  const { run } = model;
-  if (last - first > mostMessages * 4) return drawRareMarks(picture);
-  const { kind } = run.trace.events;
+  const { kind } = model.run.trace.events;
   const draw = markers(picture);
   for (let seq = first; seq <= last; ++seq) draw[kind[seq]]?.(seq);
 }
@@ -338,8 +360,9 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
   return list;
 }
 
-function drawViolations(picture: Picture): void {
-  const { model, pen, theme, layout, first, last } = picture;
+// Only the finding that determines the verdict is never dimmed.
+function drawViolations(picture: Picture, dimPen: Pen): void {
+  const { model, theme, layout, first, last } = picture;
   const { violation } = model.landmarks.lists;
   const inSight = violation.slice(countUpTo(violation, first - 1), countUpTo(violation, last));
   const { kind, label } = model.run.trace.events;
@@ -351,10 +374,10 @@ function drawViolations(picture: Picture): void {
     flags.push({ seq: main, name: model.report.findings[0]?.name ?? '', isMain: true });
   // The finding that determines the verdict gets its text first.
   flags.sort((a, b) => Number(b.isMain) - Number(a.isMain));
-  const xOf = (seq: Seq) => layout.x(model.axis.position(seq));
   const named = new Map<string, number>(); // where each name was written last
   for (const { seq, name, isMain } of flags) {
-    const x = xOf(seq);
+    const pen = isMain ? picture.pen : dimPen;
+    const x = xOf(picture, seq);
     pen.line(x, 22, x, layout.bottom, {
       stroke: theme.violation, width: isMain ? 2 : 1, dash: isMain ? [6, 3] : [2, 4],
       alpha: isMain ? 1 : 0.6,
@@ -367,7 +390,7 @@ function drawViolations(picture: Picture): void {
     const isBefore = isMain ? x - width - 12 > layout.left : x + 6 + width > layout.width - 4;
     const from = isBefore ? x - 6 - width : x + 6;
     if (Math.abs(from - (named.get(name) ?? Infinity)) < 3 * width) continue;
-    if (!isMain && Math.abs(x - xOf(model.verdictEvent)) < 12) continue;
+    if (!isMain && Math.abs(x - xOf(picture, model.verdictEvent)) < 12) continue;
     if (!picture.labels.take(from - 4, from + width + 4, layout.bottom - 8)) continue;
     named.set(name, from);
     pen.text(from, layout.bottom - 8, words, style);

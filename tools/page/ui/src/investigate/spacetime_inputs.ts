@@ -1,12 +1,13 @@
 // Draws what acts on the cluster from outside: the scenario's steps and the clients.
+import type { Box } from '../drawing/geometry.js';
 import { commitMark } from '../drawing/lane_marks.js';
 import { commitOf } from '../engine/evidence.js';
 import type { Operation } from '../engine/operations.js';
 import { countUpTo } from '../engine/rows.js';
-import { printable, quotedWord } from '../engine/text.js';
-import { eventText } from '../engine/words.js';
-import type { Lane } from './lanes.js';
-import { type Picture, point } from './drawing.js';
+import { eventText, outcomeText } from '../engine/words.js';
+import { type Picture, point, xOf } from './drawing.js';
+
+const narrowest = 3; // the least width of an operation's bar (px)
 
 // Draws the steps, with their text where there is room.
 export function drawSteps(picture: Picture): void {
@@ -32,83 +33,76 @@ export function drawSteps(picture: Picture): void {
   }
 }
 
-function barHeight({ height }: Lane): number {
-  return Math.max(height * 0.6, height - 7);
-}
-
 export function drawClients(picture: Picture): void {
   const { model, first, last } = picture;
   if (model.view.hidden.includes('clients')) return;
   for (const client of model.run.clients) {
-    const operations = model.run.operations.between(client, first, last);
-    const step = Math.max(1, Math.ceil(operations.length / 700));
-    const wrong = operations.find(({ result }) => result !== 0 && result === model.verdictEvent);
-    const highlight = wrong && planWrongAnswer(picture, wrong);
-    for (let i = 0; i < operations.length; i += step) drawOperation(picture, operations[i]);
-    highlight?.();
+    const operations = model.run.operations.between(client, first, last)
+      .filter(({ result }) => result === 0 || result >= first);
+    let free = picture.layout.left - 4; // where the previous bar or its label ends
+    let drawn = -Infinity; // where the previous bar begins
+    for (const [i, operation] of operations.entries()) {
+      const bar = barOf(picture, operation);
+      if (bar.width <= narrowest && bar.x < drawn + narrowest + 1) continue;
+      drawn = bar.x;
+      drawOperation(picture, operation, bar);
+      const next = operations[i + 1] ? xOf(picture, operations[i + 1].invoke) : Infinity;
+      free = nameOperation(picture, operation, free, next);
+    }
   }
 }
 
-// Reserves room for the wrong answer, and returns a function that draws it. Its text may cover
-// later operations rather than earlier ones, because those show why it is wrong.
-function planWrongAnswer(picture: Picture, operation: Operation): () => void {
-  const { model, pen, theme, layout, labels } = picture;
-  const lane = layout.lanes.get(operation.client)!;
-  const [x1, x2] = [operation.invoke, operation.result]
-    .map((seq) => layout.x(model.axis.position(seq)));
-  const height = barHeight(lane);
-  const words = `! ${printable(operation.words)}${outcomeMark(operation)}`;
-  const style = { color: theme.violation, size: 11.5, weight: 700, max: layout.width / 2 };
-  const length = Math.min(style.max, pen.measure(words, style)) + 10;
-  const x = Math.min(x2 - x1 > length ? Math.max(x1, layout.left) : x2, layout.width - length);
-  labels.reserve(x, x + length, lane.y);
-  return () => {
-    pen.rect(x, lane.y - height / 2, length, height, { fill: theme.panel, radius: 4 });
-    pen.rect(x1, lane.y - height / 2, Math.max(3, x2 - x1), height,
-      { stroke: theme.violation, width: 2, radius: 4 });
-    pen.text(x + 5, lane.y, words, style);
-  };
+// Returns the box from the call to the return.
+export function barOf(picture: Picture, { client, invoke, result }: Operation): Box {
+  const lane = picture.layout.lanes.get(client)!;
+  const height = Math.max(lane.height * 0.6, lane.height - 7);
+  const x = xOf(picture, invoke);
+  const width = Math.max(narrowest, xOf(picture, result || picture.model.run.last) - x);
+  return { x, y: lane.y - height / 2, width, height };
 }
 
-// Draws a bar from the call to the return. It is dashed if the outcome is unknown.
-function drawOperation(picture: Picture, operation: Operation): void {
-  const { model, pen, theme, layout, first } = picture;
-  const { axis } = model;
-  const lane = layout.lanes.get(operation.client);
-  if (!lane || (operation.result !== 0 && operation.result < first)) return;
-  const x1 = layout.x(axis.position(operation.invoke));
-  const x2 = layout.x(operation.result === 0 ? axis.total : axis.position(operation.result));
-  const height = barHeight(lane);
-  const top = lane.y - height / 2;
+// Writes an operation in its bar, or else beside it, between `free` and `next`. Only if all that
+// is too narrow, the text is cut. Returns where the bar or the text ends.
+function nameOperation(picture: Picture, operation: Operation, free: number, next: number): number {
+  const { model, pen, theme, layout, labels } = picture;
+  const bar = barOf(picture, operation);
+  const left = Math.max(bar.x, layout.left - 4);
+  const right = Math.min(bar.x + bar.width, layout.width);
+  const end = Math.min(next, layout.width);
+  if (bar.height <= 6 || end - free < 30 || model.spotlight.operations.includes(operation))
+    return right;
+  const words = outcomeText(operation);
+  const style = { color: theme.message.client, size: bar.height < 9 ? 9 : 11, weight: 500 };
+  const width = pen.measure(words, style) + 10;
+  const y = bar.y + bar.height / 2;
+  const places = [[left, right], [right, end], [Math.max(free, left - width), left], [left, end]]
+    .map(([from, to]) => [from, Math.min(to, from + width)])
+    .filter(([from, to]) => to - from > 30 && labels.isFree(from, to, y));
+  const place = places.find(([from, to]) => to - from > width - 1) ?? places.at(-1);
+  if (!place) return right;
+  pen.text(place[0] + 5, y, words, { ...style, max: place[1] - place[0] - 9 });
+  return Math.max(right, place[1]);
+}
+
+// Draws the bar of an operation. It is dashed if the outcome is unknown.
+function drawOperation(picture: Picture, operation: Operation, { x, y, width, height }: Box): void {
+  const { model, pen, theme } = picture;
   const isKnown = operation.outcome !== '' && operation.outcome !== 'timeout';
   const color = theme.message.client;
-  pen.rect(x1, top, Math.max(3, x2 - x1), height, { fill: theme.panel, radius: 4 });
-  pen.rect(x1, top, Math.max(3, x2 - x1), height, {
+  point(picture, operation.invoke, x, y + height / 2);
+  if (operation.result !== 0) point(picture, operation.result, x + width, y + height / 2);
+  if (width <= narrowest) return pen.rect(x, y, width, height, { fill: color, alpha: 0.5 });
+  pen.rect(x, y, width, height, { fill: theme.panel, radius: 4 });
+  pen.rect(x, y, width, height, {
     fill: color, alpha: operation.outcome === 'refused' ? 0.06 : 0.14, radius: 4,
   });
-  pen.rect(x1, top, Math.max(3, x2 - x1), height, {
+  pen.rect(x, y, width, height, {
     stroke: color, width: 1.1, radius: 4, alpha: 0.8, ...(isKnown ? {} : { dash: [4, 3] }),
   });
-  const start = Math.max(x1, layout.left - 4) + 6;
-  const words = printable(operation.words) + outcomeMark(operation);
-  const room = Math.min(x2, layout.width - 4) - start;
-  const size = height < 9 ? 9 : 11;
-  if (room > 24 && height > 6 && picture.labels.isFree(start, start + room - 6, lane.y))
-    pen.text(start, lane.y, words, { color, size, weight: 500, max: room - 6 });
-  point(picture, operation.invoke, x1, lane.y);
-  if (operation.result !== 0) point(picture, operation.result, x2, lane.y);
+  if (width <= 14) return;
   const took = model.run.logs.proposalsOf(operation.op)
     .map((proposed) => commitOf(model.run, model.landmarks, proposed)).find(Boolean);
-  if (took && took >= operation.invoke && x2 - x1 > 14) {
-    const x = layout.x(axis.position(took));
-    const y = top + height;
-    commitMark(pen, theme, { x, y });
-    point(picture, took, x, y);
-  }
-}
-
-function outcomeMark(operation: Operation): string {
-  if (operation.outcome === 'value') return ` → ${quotedWord(operation.value)}`;
-  if (operation.outcome === '' || operation.outcome === 'timeout') return ' → ?';
-  return ` → ${operation.outcome.replaceAll('_', ' ')}`;
+  if (!took || took < operation.invoke) return;
+  commitMark(pen, theme, { x: xOf(picture, took), y: y + height });
+  point(picture, took, xOf(picture, took), y + height);
 }

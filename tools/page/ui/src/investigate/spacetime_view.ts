@@ -1,7 +1,7 @@
 // The space-time diagram in two layers: a static picture of the window, and above it everything
 // that changes with the current event or the pointer.
 import { byId, Surface } from '../drawing/dom.js';
-import { awayFromLine } from '../drawing/geometry.js';
+import { awayFromLine, type Box } from '../drawing/geometry.js';
 import { CanvasPen } from '../drawing/pen.js';
 import { scrollBar } from '../drawing/shapes.js';
 import { light, type Theme } from '../drawing/theme.js';
@@ -25,6 +25,7 @@ export class SpaceTimeView {
   private readonly tip = byId('tip');
   private layout: Layout;
   private hits: Hit[] = [];
+  private callouts: Box[] = [];
   private drag: { x: number; y: number; moved: boolean } | undefined;
   private theme = light;
   private scrolled = 0; // the offset of the lanes, if they don't all fit
@@ -42,13 +43,16 @@ export class SpaceTimeView {
     this.theme = theme;
     this.layout = layOut(this.model, this.still.width, this.still.height, this.scrolled);
     this.scrolled = Math.max(0, Math.min(this.layout.hidden, this.scrolled));
-    this.hits = drawSpaceTime(this.model, new CanvasPen(this.still.begin()), theme, this.layout);
+    const pen = new CanvasPen(this.still.begin());
+    const { hits, callouts } = drawSpaceTime(this.model, pen, theme, this.layout);
+    [this.hits, this.callouts] = [hits, callouts];
   }
 
   drawMoving(theme: Theme, progress = this.model.axis.position(this.model.view.seq)): void {
     this.follow(theme);
     this.moving.fit();
-    const pen = new CanvasPen(this.moving.begin());
+    const context = this.moving.begin();
+    const pen = new CanvasPen(context);
     const { layout, model } = this;
     const x = Math.max(layout.left - 6, Math.min(layout.width + 2, layout.x(progress)));
     pen.clip(layout.left - 6, 0, layout.width, layout.bottom, () => {
@@ -59,6 +63,7 @@ export class SpaceTimeView {
       this.drawChain(pen, theme, model.hovered || (model.view.tab === 'why' ? model.view.seq : 0));
     });
     pen.line(x, 22, x, layout.bottom, { stroke: theme.ink, width: 1.5 });
+    for (const box of this.callouts) context.clearRect(box.x, box.y, box.width, box.height);
     pen.poly([x - 6, 20, x + 6, 20, x + 6, 25, x, 31, x - 6, 25], { fill: theme.ink });
     for (const note of model.view.notes) {
       const at = layout.x(model.axis.position(note.seq));
@@ -95,7 +100,8 @@ export class SpaceTimeView {
     const x = this.layout.x(axis.position(view.seq));
     const isOut = x < this.layout.left - 6 || x > this.layout.width;
     if (!lane || !this.layout.isSeen(lane) || isOut) return;
-    pen.circle(x, lane.y, 6.5, { stroke: theme.ink, width: 1.8 });
+    const radius = view.seq === this.model.spotlight.decisive ? 13 : 6.5; // around its ring
+    pen.circle(x, lane.y, radius, { stroke: theme.ink, width: 1.8 });
   }
 
   private drawMatches(pen: CanvasPen, theme: Theme): void {

@@ -18,8 +18,8 @@ export class TourPanel implements Steps {
   private step = -1; // the last step that the user went to
   private readonly list = new StepList(300, formatSeconds);
   private readonly where = h('span', { class: 'quiet' });
-  private readonly short = this.model.report.opening?.gist
-    ? new OpeningPanel(this.model, this.model.report.opening, () => this.switchTo('steps'))
+  private readonly short = this.model.report.opening?.gist || !this.model.spotlight.isEmpty
+    ? new OpeningPanel(this.model, this.model.report.opening!, () => this.switchTo('steps'))
     : undefined;
   private readonly story = h('div', { class: 'story' },
     h('div', { class: 'row tour-head' },

@@ -13,6 +13,7 @@ export function toHash(model: Model): string {
   if (view.node !== 0) words.set('node', String(view.node));
   if (view.panel !== 'logs') words.set('panel', view.panel);
   if (!view.showsCluster) words.set('cluster', 'off');
+  if (view.isFocused && !model.spotlight.isEmpty) words.set('focus', 'on');
   if (view.hidden.length > 0) words.set('hide', view.hidden.join('.'));
   if (view.query) words.set('q', view.query);
   if (view.theme !== 'auto') words.set('theme', view.theme);
@@ -35,9 +36,9 @@ export function fromHash(hash: string): Partial<View> {
   const seq = number(words.get('e'));
   if (seq !== undefined) view.seq = Math.floor(seq);
   const axis = one<Mode>('axis', modes);
-  if (axis) view.axis = axis;
   const [from, to] = (words.get('window') ?? '').split('-').map(number);
   if (from !== undefined && to !== undefined && to > from) [view.from, view.to] = [from, to];
+  if (axis || view.to) view.axis = axis ?? 'squeezed'; // a window belongs to its axis
   const tab = one<Tab>('tab', tabs);
   if (tab) view.tab = tab;
   view.node = number(words.get('node')) ?? 0;
@@ -46,6 +47,7 @@ export function fromHash(hash: string): Partial<View> {
   view.panel = one('panel', panels) ?? (hasEvent || words.has('q') ? 'logs' : 'none');
   const cluster = one('cluster', ['on', 'off']);
   view.showsCluster = cluster ? cluster === 'on' : hasEvent;
+  view.isFocused = !hasEvent || words.get('focus') === 'on';
   view.hidden = (words.get('hide') ?? '').split('.')
     .filter((word): word is Layer => layers.includes(word as Layer));
   view.query = words.get('q') ?? '';

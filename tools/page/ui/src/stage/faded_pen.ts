@@ -2,10 +2,12 @@
 import type { Pen, Style, TextStyle } from '../drawing/pen.js';
 
 export class FadedPen implements Pen {
-  constructor(private readonly pen: Pen, private readonly alpha: number) {}
+  constructor(
+    private readonly pen: Pen, private readonly alpha: number,
+    private readonly textAlpha = alpha) {}
 
-  private faded<T extends Style | TextStyle>(style: T): T {
-    return { ...style, alpha: (style.alpha ?? 1) * this.alpha };
+  private faded<T extends Style | TextStyle>(style: T, alpha = this.alpha): T {
+    return { ...style, alpha: (style.alpha ?? 1) * alpha };
   }
   rect(x: number, y: number, w: number, h: number, style: Style): void {
     this.pen.rect(x, y, w, h, this.faded(style));
@@ -20,7 +22,7 @@ export class FadedPen implements Pen {
     this.pen.circle(x, y, r, this.faded(style));
   }
   text(x: number, y: number, text: string, style: TextStyle): void {
-    this.pen.text(x, y, text, this.faded(style));
+    this.pen.text(x, y, text, this.faded(style, this.textAlpha));
   }
   clip(x: number, y: number, w: number, h: number, draw: () => void): void {
     this.pen.clip(x, y, w, h, draw);

@@ -1,4 +1,4 @@
-// Explains the symbols: the common ones beside Watch's stage, and all of them in the help.
+// Explains the symbols: the common ones beside each view, and all of them in the help.
 import { h } from '../drawing/dom.js';
 import { CanvasPen } from '../drawing/pen.js';
 import type { Theme } from '../drawing/theme.js';
@@ -9,9 +9,21 @@ const item = (symbol: string, name = symbol) =>
   h('li', {}, h('span', { class: `w-symbol ${symbol}`, 'aria-hidden': 'true' }), name);
 const items = (...symbols: string[]) => symbols.map((symbol) => item(symbol));
 
-export function legendItems({ hidesLog }: Run): HTMLElement[] {
+function messageItems({ hidesLog }: Run): HTMLElement[] {
   return hidesLog ? [item('heartbeat', 'segment'), ...items('client', 'reply', 'refusal')]
-    : items('entry', 'heartbeat', 'vote', 'client', 'reply', 'refusal', 'timeout');
+    : items('entry', 'heartbeat', 'vote', 'client', 'reply', 'refusal');
+}
+
+export function legendItems(run: Run): HTMLElement[] {
+  return [...messageItems(run), ...run.hidesLog ? [] : items('timeout')];
+}
+
+export function diagramLegend(run: Run, spotlight: { isEmpty: boolean }): HTMLElement[] {
+  return [
+    ...spotlight.isEmpty ? [] : items('decisive', 'explanation'),
+    item('fault'), item('compressed', 'time compressed'), ...items('stretched', 'leader'),
+    ...messageItems(run), item('lost'),
+  ];
 }
 
 // Returns a heading and a list for each group of symbols that a view has.

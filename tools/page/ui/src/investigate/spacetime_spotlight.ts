@@ -1,0 +1,108 @@
+// Draws the spotlight over the diagram: arrows for its messages, and its operations, faults, and
+// events with their labels.
+import type { Box, Place } from '../drawing/geometry.js';
+import { bolt, cross } from '../drawing/shapes.js';
+import type { Seq } from '../engine/trace.js';
+import { boxFor, drawBox, placeBox } from './callouts.js';
+import { type Picture, point, xOf } from './drawing.js';
+import { extentOf } from './spacetime_faults.js';
+import { barOf } from './spacetime_inputs.js';
+import type { Influence } from './spotlight_faults.js';
+import { eventLabels, faultLabel, type Label } from './spotlight_labels.js';
+
+// Reserves room for the labels, so that other text avoids them. Returns a function that draws.
+export function planSpotlight(picture: Picture): () => void {
+  const { model, pen, theme, layout, first, last } = picture;
+  const { arrivals, operations } = model.spotlight;
+  const labels = eventLabels(model).filter(({ seq }) => seq >= first && seq <= last);
+  const bars = operations.map((operation) => barOf(picture, operation));
+  const taken = labels.map(({ seq }) => placeOf(picture, seq))
+    .map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
+  const arrows = arrivals.map((end) => endsOf(picture, end));
+  const callouts = labels.flatMap((whole) => {
+    const otherBars =
+      bars.filter((_, i) => operations[i].op !== model.run.trace.events.op[whole.seq]);
+    const avoided = { taken: [...taken, ...otherBars], arrows };
+    // On a small screen, there may be room only for the first line, or only for the number.
+    for (let count = whole.lines.length; count >= (whole.number > 0 ? 0 : 1); --count) {
+      const label = { ...whole, lines: whole.lines.slice(0, count) };
+      const event = placeOf(picture, label.seq);
+      const box = placeBox(picture, boxFor(picture, label), event, avoided);
+      if (!box) continue;
+      taken.push(box);
+      return [{ label, box }];
+    }
+    return [];
+  });
+  for (const { x, y, width, height } of taken)
+    for (let row = y + 4; row < y + height; row += 6) picture.labels.reserve(x, x + width, row);
+  return () => {
+    for (const [influence, y] of layout.spotlightRows) drawInfluence(picture, influence, y);
+    pen.clip(0, layout.top, layout.width, layout.bottom, () => {
+      for (const { x, y, width, height } of bars)
+        pen.rect(x, y, width, height, { stroke: theme.accent, width: 2, radius: 4 });
+      for (const end of arrivals) drawArrow(picture, end);
+    });
+    for (const { label, box } of callouts) drawEvent(picture, label, box);
+    for (const { label, box } of callouts) drawBox(picture, label, box);
+  };
+}
+
+// Returns the place of an event on its lane, or at the edge if that lane is scrolled out of view.
+function placeOf(
+  picture: Picture, seq: Seq, node = picture.model.run.trace.events.node[seq]): Place {
+  const { lanes, top, bottom } = picture.layout;
+  return { x: xOf(picture, seq), y: Math.max(top, Math.min(bottom, lanes.get(node)?.y ?? top)) };
+}
+
+function endsOf(picture: Picture, end: Seq): Place[] {
+  const { msg, peer } = picture.model.run.trace.events;
+  return [placeOf(picture, msg[end]), placeOf(picture, end, peer[msg[end]])];
+}
+
+function drawArrow(picture: Picture, end: Seq): void {
+  const { model, pen, theme } = picture;
+  const [from, to] = endsOf(picture, end);
+  const angle = Math.atan2(to.y - from.y, to.x - from.x);
+  const behind = (length: number, turn = 0): [number, number] =>
+    [to.x - length * Math.cos(angle + turn), to.y - length * Math.sin(angle + turn)];
+  pen.circle(from.x, from.y, 3.5, { fill: theme.accent });
+  pen.line(from.x, from.y, ...behind(12), { stroke: theme.accent, width: 2.5 });
+  if (model.run.kindName(end) === 'drop') cross(pen, ...behind(12), 6, theme.violation, 2.5);
+  else pen.poly([...behind(4), ...behind(18, 0.33), ...behind(18, -0.33)], { fill: theme.accent });
+  // A stretched axis separates the arrival from the reaction, although they are simultaneous.
+  const reaction = model.spotlight.events.find((seq) => model.run.trace.events.cause[seq] === end);
+  if (reaction)
+    pen.line(to.x, to.y, xOf(picture, reaction), to.y, { stroke: theme.accent, width: 2.5 });
+  picture.hits.push({ seq: end, ...from, x2: to.x, y2: to.y });
+}
+
+// Draws the dot of an event, and a line to its box.
+function drawEvent(picture: Picture, { seq, tone, isSolid }: Label, box: Box): void {
+  const { pen, theme } = picture;
+  const { x, y } = placeOf(picture, seq);
+  const nearestX = Math.max(box.x + 6, Math.min(x, box.x + box.width - 6));
+  const nearestY = Math.max(box.y, Math.min(y, box.y + box.height));
+  pen.line(x, y, nearestX, nearestY, { stroke: theme[tone] });
+  if (isSolid) pen.circle(x, y, 11, { fill: theme.paper, stroke: theme[tone], width: 3 });
+  pen.circle(x, y, isSolid ? 6.5 : 5, { fill: theme[tone], stroke: theme.paper });
+  point(picture, seq, x, y);
+}
+
+// Draws a fault in its own row, and a dotted line to the event that it acted on.
+function drawInfluence(picture: Picture, influence: Influence, y: number): void {
+  const { model, pen, theme, layout } = picture;
+  const [left, right] = extentOf(picture, influence.fault);
+  pen.rect(left, y + 11, right - left, 4, { fill: theme.fault });
+  if (influence.seq > 0) {
+    const target = placeOf(picture, influence.seq, influence.node);
+    pen.line(Math.max(left, Math.min(target.x, right)), y + 13, target.x, target.y,
+      { stroke: theme.fault, width: 2, dash: [2, 3] });
+    if (influence.fault.lasts) pen.circle(target.x, target.y, 5, { fill: theme.fault });
+    else bolt(pen, target, 11, theme.fault);
+  }
+  const label = faultLabel(model, influence);
+  const box = boxFor(picture, label);
+  const x = Math.min(left, layout.width - box.width - 3);
+  drawBox(picture, label, { ...box, x, y: y - box.height / 2 });
+}

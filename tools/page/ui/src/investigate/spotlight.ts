@@ -1,0 +1,66 @@
+// Chooses what the diagram highlights in a failed run: the events of the short explanation, and the
+// messages, operations, and faults that link them.
+import type { Fault } from '../engine/faults.js';
+import { isServer } from '../engine/names.js';
+import type { Operation } from '../engine/operations.js';
+import type { Report } from '../engine/report.js';
+import type { Run } from '../engine/run.js';
+import type { Seq } from '../engine/trace.js';
+import { type Influence, influencesOn } from './spotlight_faults.js';
+
+export class Spotlight {
+  readonly events: Seq[]; // numbered from 1, like the list in the Explain tab
+  readonly isEmpty: boolean;
+  readonly decisive: Seq; // the wrong decision or, if none is known, the symptom
+  readonly server: number; // of the decisive event; 0: the explanation names no cause
+  readonly arrivals: Seq[]; // the delivery or loss of each message
+  readonly operations: Operation[];
+  readonly faults: Influence[];
+  readonly anchors: Seq[]; // all events that must be in view, in order
+
+  constructor(private readonly run: Run, report: Report, verdictEvent: Seq) {
+    const { msg, node, op } = run.trace.events;
+    const events = report.opening?.evidence ?? [];
+    this.events = events;
+    this.isEmpty = events.length === 0;
+    this.decisive = [report.cause, verdictEvent].find((seq) => events.includes(seq)) ??
+      events.at(-1) ?? 0;
+    const isCause = report.opening?.gist && this.decisive === report.cause;
+    this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
+    this.arrivals = distinct(events.map((seq) => this.arrivalBehind(seq)));
+    // A finding about an entry, such as a lost write, is also about the operation in that entry.
+    const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
+    const writes =
+      entries.map(({ index, term }) => run.logs.operationIn(index, term, verdictEvent));
+    this.operations = distinct([...[...events, verdictEvent].map((seq) => op[seq]), ...writes])
+      .flatMap((id) => run.operations.of(id) ?? []);
+    this.faults = influencesOn(run, this);
+    // An arrival lies just before its reaction, unless only the sending is listed.
+    this.anchors = distinct([
+      ...events, ...this.arrivals.flatMap((end) => [msg[end], end > events.at(-1)! ? end : 0]),
+      ...this.operations.map(({ invoke }) => invoke),
+      ...this.faults.flatMap(({ fault, seq }) => [fault.on, seq]),
+    ]);
+  }
+
+  has(fault: Fault): boolean {
+    return this.faults.some((influence) => influence.fault === fault);
+  }
+
+  overlaps(first: Seq, last: Seq): boolean {
+    return !this.isEmpty && this.anchors[0] <= last && this.anchors.at(-1)! >= first;
+  }
+
+  // Returns the delivery or loss of the message that an event is about or reacts to, or 0.
+  private arrivalBehind(seq: Seq): Seq {
+    const { run } = this;
+    if (run.kindName(seq) === 'send') return run.messages.end[seq];
+    const isArrival = (event: Seq) => ['deliver', 'drop'].includes(run.kindName(event));
+    return [seq, run.trace.events.cause[seq]].find((event) => event > 0 && isArrival(event)) ?? 0;
+  }
+}
+
+// Returns the numbers in order, without repetitions and without 0.
+function distinct(numbers: number[]): number[] {
+  return [...new Set(numbers)].filter(Boolean).sort((one, other) => one - other);
+}

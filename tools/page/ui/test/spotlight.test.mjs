@@ -1,0 +1,188 @@
+// Tests that Investigate's diagram alone shows the cause of a failure, and stays legible.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import {
+  browser, drawnText, isInView, open, out, overprints, pageAround, pageOfRun, pageOfText, reportOf,
+  settled, whitewater,
+} from './support.mjs';
+
+let chrome;
+before(async () => (chrome = await browser()));
+after(() => chrome.close());
+
+const staleRead = (servers, faults) => `nodes ${servers}
+raft reads local
+elect n1
+c1 put x 1 -> ok
+${faults}
+elect n2
+c1 put x 2 via n2 -> ok
+c1 get x via n1 -> 2
+`;
+const missedWrite = pageOfText('missed_write', staleRead(3, 'partition n1 | n2 n3'));
+
+const textsOf = async (page) => (await drawnText(page, 'spacetime')).map(({ text }) => text);
+
+function assertShown(texts, ...patterns) {
+  for (const pattern of patterns)
+    assert.ok(texts.some((text) => pattern.test(text)), `${pattern} in ${texts.join(' | ')}`);
+}
+
+// Returns the label to the right of each number, by number.
+function numberedLabels(words) {
+  const numbers = words.filter(({ text }) => /^\d$/.test(text));
+  return numbers.sort((one, other) => one.text - other.text).map((number) => words
+    .find(({ x1, y1 }) => x1 > number.x2 && x1 < number.x2 + 16 && Math.abs(y1 - number.y1) < 20)?.text);
+}
+
+// Returns the highest opacity of the diagram's dashed gray lines, which are replies to heartbeats
+// and entries.
+function opacityOfReplies(page) {
+  return page.evaluate(() => {
+    const pen = CanvasRenderingContext2D.prototype;
+    const { stroke } = pen;
+    let highest = 0;
+    pen.stroke = function () {
+      if (this.canvas.id === 'spacetime' && String(this.getLineDash()) === '4,3' && this.lineWidth > 1.12)
+        highest = Math.max(highest, this.globalAlpha);
+      return stroke.call(this);
+    };
+    window.whitewater.app.renderAll();
+    pen.stroke = stroke;
+    return highest;
+  });
+}
+
+test('the diagram numbers the events like the list, and names the missed write', async () => {
+  for (const [width, height] of [[1440, 900], [390, 844]]) {
+    const { page, close } = await open(chrome, missedWrite, { width, height });
+    const words = await drawnText(page, 'spacetime');
+    assert.deepEqual(numberedLabels(words),
+      ['n2 becomes leader in term 2', 'put x 2 → ok', 'n1 serves get x', 'get x → 1']);
+    assert.match(await page.textContent('.opening li:nth-child(3).decisive'), /n1 serves/);
+    assertShown(words.map(({ text }) => text), /^The wrong decision$/, /^partition n1 \| n2 n3 \(line 5\)/);
+    assert.deepEqual(overprints(words), []);
+    await close();
+  }
+});
+
+test('overlapping faults get rows or a count, and the one that matters gets its own', async () => {
+  const servers = [1, 2, 3, 4, 5];
+  const slowLinks = servers.flatMap((from) => servers.filter((to) => to !== from && to > 1)
+    .map((to) => `slow n${from} -> n${to} by 1ms`));
+  const faults = [...slowLinks, 'wait 20ms', 'isolate n1'].join('\n');
+  const { page, close } = await open(chrome, pageOfText('many_faults', staleRead(5, faults)));
+  const texts = await textsOf(page);
+  const named = texts.filter((text) => slowLinks.includes(text));
+  assert.ok(named.length >= 3, texts.join(' | '));
+  assertShown(texts, /^isolate n1 \(line 22\): keeps n1 from hearing n2$/);
+  assert.ok(texts.includes(`+${slowLinks.length - named.length} more`), texts.join(' | '));
+  await close();
+});
+
+test('a late message is named with the fault that delayed it, whether or not that is listed', async () => {
+  const trace = join(out, 'late_reply.trace');
+  spawnSync(whitewater, ['run', '@bugs/ack_from_old_term', '--trace', trace]);
+  const report = JSON.parse(reportOf(trace));
+  const { page, close } = await open(chrome, pageAround(readFileSync(trace), 'late', JSON.stringify(report)));
+  assertShown(await textsOf(page), /gets n\d’s append entries reply$/, /^late: it took .*earlier term/,
+    /^hold .*: delays n\d’s append entries reply$/);
+  const { fault, seq } = await page.evaluate(() => window.whitewater.app.model.spotlight.faults[0]);
+  await close();
+  report.opening.evidence = [fault.on, seq, report.cause];
+  report.opening.gist = '';
+  const listed = await open(chrome, pageAround(readFileSync(trace), 'listed', JSON.stringify(report)));
+  const words = await drawnText(listed.page, 'spacetime');
+  assert.match(numberedLabels(words).join('\n'), /^hold .*\nn\d’s append entries reply leaves for n\d\n/);
+  assert.ok(!words.some(({ text }) => /wrong decision/.test(text)));
+  assert.equal(await listed.page.locator('.opening li:visible').count(), 3);
+  await listed.close();
+});
+
+test('a crash between a promise and the harm is named', async () => {
+  const { page, close } = await open(chrome, pageOfRun('two_leaders'));
+  assertShown(await textsOf(page), /^crash n3 losing \(line 13\): brings down n3$/);
+  await close();
+});
+
+test('the rest is dimmed until the user asks for it, and the address remembers that', async () => {
+  const { page, close } = await open(chrome, missedWrite);
+  const reload = async () => {
+    await page.evaluate(() => window.whitewater.app.host.writeAddress());
+    await page.reload();
+    await page.waitForSelector('.opening');
+  };
+  await reload();
+  assert.ok(await opacityOfReplies(page) < 0.15);
+  await page.getByRole('button', { name: 'Show all' }).click();
+  await settled(page);
+  await reload();
+  assert.ok(await opacityOfReplies(page) > 0.4);
+  await page.keyboard.press('a');
+  await settled(page);
+  assert.ok(await opacityOfReplies(page) < 0.15);
+  await close();
+});
+
+test('a click selects a dimmed event or the event of a label', async () => {
+  const { page, close } = await open(chrome, missedWrite);
+  const targets = await page.evaluate(() => {
+    const { spacetime: { hits }, model: { run, spotlight } } = window.whitewater.app;
+    const label = hits.findLast(({ seq, x, x2 }) => seq === spotlight.events[0] && x2 > x);
+    return [{ ...label, x: label.x + 30 }, hits.find(({ seq }) => run.kindName(seq) === 'sync_done')];
+  });
+  for (const { seq, x, y } of targets) {
+    await page.click('#overlay', { position: { x, y } });
+    const [wanted, selected] = await page.evaluate((event) => {
+      const { run, view } = window.whitewater.app.model;
+      return [event, view.seq].map((one) => run.trace.events.time[one]);
+    }, seq);
+    assert.equal(selected, wanted);
+  }
+  await close();
+});
+
+test('a passed run has a legend and no dimming, and labels a short operation beside its bar', async () => {
+  const steps = 'nodes 3\nelect n1\nwait 2s\nc1 put x 1 via n1\nwait 2s\n';
+  const { page, close } = await open(chrome, pageOfText('short_write', steps), { hash: 'axis=real' });
+  assertShown(await textsOf(page), /^put x 1 → ok$/);
+  assert.ok(await page.locator('#legend').evaluate(isInView));
+  assert.match(await page.textContent('#legend'), /fault.*compressed.*leader.*vote/);
+  assert.ok(await page.isHidden('#show-all'));
+  assert.ok(await opacityOfReplies(page) > 0.4);
+  await close();
+});
+
+test('a stretched instant has its time on the ruler', async () => {
+  const { page, close } = await open(chrome, missedWrite);
+  await page.keyboard.type('++++++++');
+  await settled(page);
+  const time = await page.evaluate(() => window.whitewater.app.model.moment.time);
+  assert.ok((await textsOf(page)).includes(`${time / 1e6}\u202fs`));
+  await close();
+});
+
+test('the ruler marks where time is compressed, unless it is linear', async () => {
+  const { page, close } = await open(chrome, pageOfRun('stale_read'));
+  const hatches = (axis) => page.evaluate((mode) => {
+    const { app } = window.whitewater;
+    const pen = CanvasRenderingContext2D.prototype;
+    const { fillRect } = pen;
+    let count = 0;
+    app.model.set({ axis: mode });
+    app.model.flush();
+    pen.fillRect = function (x, y, width, height) {
+      if (this.canvas.id === 'spacetime' && y > app.spacetime.layout.bottom && width === 1) ++count;
+      return fillRect.call(this, x, y, width, height);
+    };
+    app.renderAll();
+    pen.fillRect = fillRect;
+    return count;
+  }, axis);
+  assert.ok(await hatches('stretched') > 0);
+  assert.equal(await hatches('real'), 0);
+  await close();
+});
