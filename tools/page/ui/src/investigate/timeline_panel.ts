@@ -2,7 +2,6 @@
 import { h } from '../drawing/dom.js';
 import { votesFor } from '../engine/evidence.js';
 import { hasLostData } from '../engine/landmarks.js';
-import { nameOf } from '../engine/names.js';
 import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import { aboutOf } from '../engine/scenario.js';
@@ -12,6 +11,7 @@ import { eventText } from '../engine/words.js';
 import type { Icon } from '../panels/icons.js';
 import { StepList, type Steps } from '../panels/step_list.js';
 import type { StepRow } from '../stage/facts.js';
+import { nodeList } from '../watch/words/phrases.js';
 import type { Model } from './model.js';
 
 // By the kind of event.
@@ -60,12 +60,10 @@ function matters(run: Run, seq: Seq): boolean {
   return kind !== 'role' || run.isElection(seq);
 }
 
-const names = new Intl.ListFormat('en');
-
 // Says who became leader, and who voted for it.
 export function electionText(run: Run, seq: Seq): string {
   const { node, term } = run.trace.events;
-  const voters = votesFor(run, node[seq], term[seq], seq).map(({ voter }) => nameOf(voter));
+  const voters = votesFor(run, node[seq], term[seq], seq).map(({ voter }) => voter);
   const words = eventText(run, seq);
-  return voters.length === 0 ? words : `${words}, elected by ${names.format(voters)}`;
+  return voters.length === 0 ? words : `${words}, elected by ${nodeList(voters)}`;
 }

@@ -22,10 +22,10 @@ export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-const and = new Intl.ListFormat('en');
-
+// Doesn't use Intl.ListFormat, because loading its data delays the opening of the page.
 export function listed(parts: string[]): string {
-  return and.format(parts);
+  if (parts.length <= 2) return parts.join(' and ');
+  return `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}`;
 }
 
 // Returns "n1, n2, and n3".
