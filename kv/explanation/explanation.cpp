@@ -150,20 +150,15 @@ Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, si
     return explanation;
 }
 
-// Adds the evidence and what the Raft logged, and writes terms as the Raft does.
-Explanation in_words_of_the_raft(Explanation explanation, const sim::Trace& trace) {
+// Adds the evidence and what the Raft logged.
+Explanation with_evidence(Explanation explanation, const sim::Trace& trace) {
     GuestLog log(trace);
-    const raft::Traits traits = traits_in(trace);
     for (Sentence& each : explanation.sentences) {
-        each.text = in_terms_of(traits, std::move(each.text));
-        if (each.abridged) each.abridged = in_terms_of(traits, std::move(*each.abridged));
         const sim::Seq seq = each.events.front();
         // The sentence about a refused start quotes these lines already.
         if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot)
             each.log = log.take_lines_of(seq);
     }
-    explanation.decision = in_terms_of(traits, std::move(explanation.decision));
-    explanation.gist = in_terms_of(traits, std::move(explanation.gist));
     if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")
         explanation.complaint = log.most_frequent_warning();
     explanation.evidence = evidence_for(explanation, trace);
@@ -285,7 +280,7 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
         explanation.check.clear();
     }
     name_differing_part(explanation, trace);
-    return in_words_of_the_raft(std::move(explanation), trace);
+    return with_evidence(std::move(explanation), trace);
 }
 
 Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected) {
@@ -321,10 +316,12 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
 }  // namespace
 
 Explanation checked(const std::vector<Step>& steps, const sim::Trace& trace) {
-    return in_words_of_the_raft(confirmed_steps(steps, trace, 0), trace);
+    const raft::TermNotation notation(traits_in(trace));
+    return with_evidence(confirmed_steps(steps, trace, 0), trace);
 }
 
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected) {
+    const raft::TermNotation notation(traits_in(trace));
     Explanation explanation = story_of(trace, detected);
     if (detected.contradiction() != nullptr)
         explanation.wrong_answer = detected.contradiction()->headline;

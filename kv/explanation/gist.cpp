@@ -51,7 +51,7 @@ std::string summary_of_deposed(const DeposedClaim& deposed, const sim::Trace& tr
                                ? " on a reply that had been sent before the read began"
                                : "";
     return fmt::format("{} answered a read{}, although {} had become leader of term {} by then.",
-                       name_of(served.node), occasion, name_of(deposed.leader), deposed.term.value);
+                       name_of(served.node), occasion, name_of(deposed.leader), deposed.term);
 }
 
 // Returns one sentence on why a leader was wrong to answer a read, or to change the members, in
@@ -70,7 +70,7 @@ std::string summary_of_read(const Step& step, const sim::Trace& trace) {
             "{} {} before it had committed an entry of its own term {}, so it could "
             "not know what earlier leaders had committed.",
             name_of(claim->node), is_change ? "changed the members" : "answered a read",
-            claim->term.value);
+            claim->term);
     }
     if (const auto* claim = wrong_claim_in<DeposedClaim>(step))
         return summary_of_deposed(*claim, trace);
@@ -86,7 +86,7 @@ std::string summary_of_storing(const Step& step) {
         return fmt::format(
             "{} restarted without {}term {}, although it had reported that as durable.",
             name_of(claim->node), claim->term < claim->durable_term ? "" : "its vote of ",
-            claim->durable_term.value);
+            claim->durable_term);
     if (const auto* claim = wrong_claim_in<TornRecordClaim>(step))
         return fmt::format("{} took a torn record for a whole one, and so read a wrong {}.",
                            name_of(claim->node), name(claim->entry));
@@ -104,10 +104,10 @@ std::string summary_of_agreement(const Step& step) {
         return fmt::format(
             "{}, the leader of term {}, committed {}, although {} could still win an election and "
             "overwrite it.",
-            name_of(claim->leader), claim->term.value, name(claim->entry), name_of(claim->rival));
+            name_of(claim->leader), claim->term, name(claim->entry), name_of(claim->rival));
     if (const auto* claim = wrong_claim_in<VoteClaim>(step))
         return fmt::format("{} voted for {} in term {}, although its own log was more up to date.",
-                           name_of(claim->voter), name_of(claim->candidate), claim->term.value);
+                           name_of(claim->voter), name_of(claim->candidate), claim->term);
     if (const auto* claim = wrong_claim_in<RepeatedExecutionClaim>(step))
         return fmt::format(
             "{} executed a retry of \"{}\" as {}, although it had taken effect as {}.",

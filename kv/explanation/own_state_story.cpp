@@ -113,7 +113,7 @@ class OwnStateStory {
         if (!topic_of(event) && !of_kind(TraceKind::invoke, TraceKind::result)(event)) return {};
         if (trace_.is_election(event.seq))
             return node + " became leader" +
-                   (event.term == 0 ? "." : fmt::format(" of term {}.", event.term));
+                   (event.term == 0 ? "." : fmt::format(" of term {}.", raft::Term{event.term}));
         if (is_request_to_force(event))
             return fmt::format("An operator gave up all members but {}.",
                                list_of(trace_.details(event.seq).nodes(sim::DetailKey::nodes)));

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "raft/judge/traits.hpp"
+
 namespace whitewater::kv {
 
 namespace {
@@ -51,14 +53,14 @@ std::string OperationTracker::service_details(OperationId op) const {
     const Service& service = services_[*operation];
     std::string details;
     if (service.index != 0) details = fmt::format("index {}", service.index);
-    if (service.term != 0) details += fmt::format(" of term {}", service.term);
+    if (service.term != 0) details += fmt::format(" of term {}", raft::Term{service.term});
     if (service.by == 0) return details;
     if (service.believed == 0)
         return fmt::format("{}{}served by {}", details, details.empty() ? "" : ", ",
                            name_of(node(service.by)));
     return fmt::format("{}{}served by {}, which believed it was {} of term {}", details,
                        details.empty() ? "" : ", ", name_of(node(service.by)),
-                       raft::name_of(service.role), service.believed);
+                       raft::name_of(service.role), raft::Term{service.believed});
 }
 
 // The outcome of a refused write stays unknown, as after a timeout. A copy of its request may still

@@ -29,7 +29,7 @@ void mark_sent_before_save(RecordedCall& call) {
 ww_save SaveStore::checked(ww_save change) {
     CHECK(!context_.hides_log(), "a server with WW_HIDDEN_LOG only writes files");
     CHECK(is_possible({{change.term}, {change.voted_for}}),
-          "there is no term {} with a vote for {}", change.term, change.voted_for);
+          "there is no term {} with a vote for {}", Term{change.term}, change.voted_for);
     CHECK(std::max(change.first_index, change.compact_index) < number_limit,
           "an index is too high");
     // Before version 5 of whitewater.h, `entry_count` was ignored if `first_index` was 0.

@@ -1,7 +1,11 @@
 // The traits that a Raft has declared about its design. Ours declares nothing.
 #pragma once
 
+#include <fmt/format.h>
+
 #include <string>
+
+#include "raft/types.hpp"
 
 namespace whitewater::raft {
 
@@ -19,7 +23,32 @@ struct Traits {
     bool retries_soon = false;   // it never waits for more than 25 election timeouts
 };
 
-// Returns the text with "term (3, n2)" in place of "term 194" if terms are pairs.
+// While this object lives, terms are printed as a Raft with these traits writes them. A run has
+// one, and so does each function that puts a trace into words. A violation's sentence, for example,
+// is formatted many calls below the code that knows the Raft.
+class TermNotation {
+  public:
+    explicit TermNotation(const Traits& traits);
+    ~TermNotation();
+    TermNotation(const TermNotation&) = delete;
+
+  private:
+    bool was_paired_;
+};
+
+// Returns "194", or "(3, n2)" if the innermost TermNotation has paired terms.
+std::string term_text(Term term);
+
+// Only for programs written against earlier versions. Returns the text with "term (3, n2)" in place
+// of "term 194" if terms are pairs.
 std::string in_terms_of(const Traits& traits, std::string text);
 
 }  // namespace whitewater::raft
+
+// Formats a Term as term_text() does. So a sentence must get the Term, and not its `value`.
+template <>
+struct fmt::formatter<whitewater::raft::Term> : fmt::formatter<fmt::string_view> {
+    auto format(whitewater::raft::Term term, format_context& context) const {
+        return formatter<string_view>::format(whitewater::raft::term_text(term), context);
+    }
+};

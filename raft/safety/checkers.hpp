@@ -116,8 +116,9 @@ class Checkers {
     // The same for a violation that has been judged.
     template <class Describe>
     void report(Check check, Excuse excuse, Describe describe) {
-        if (ledger_.wants(check, excuse))
-            ledger_.add(violation_at_event(check, describe()), excuse, observed());
+        if (!ledger_.wants(check, excuse)) return;
+        const TermNotation notation(ledger_.traits);
+        ledger_.add(violation_at_event(check, describe()), excuse, observed());
     }
 
   private:
@@ -379,7 +380,7 @@ inline EntryId entry_at(const TermRuns& log, Index index) {
 
 // Returns the name of an entry for sentences, to follow the word "entry": "7 (term 3)".
 inline std::string text(EntryId entry) {
-    return fmt::format("{} (term {})", entry.index.value, entry.term.value);
+    return fmt::format("{} (term {})", entry.index.value, entry.term);
 }
 
 // Returns "ended with entry 7 (term 3)", or "was empty".

@@ -239,7 +239,7 @@ void Checkers::counts_votes_sent(ObservedServer& s, NodeId voter, Term term) {
     report(Check::counts_votes_sent, [&] {
         const std::string why =
             term == s.term ? fmt::format("but {} had not sent it one in that term", name_of(voter))
-                           : fmt::format("but that vote was for term {}", term.value);
+                           : fmt::format("but that vote was for term {}", term);
         return details({"not_sent", {s.self, voter}},
                        "{}, a candidate in term {}, counted a vote from {}, {}.", s.self, s.term,
                        voter, why);

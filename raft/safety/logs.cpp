@@ -101,9 +101,8 @@ std::string Checkers::leadership_of(const ObservedServer& s) const {
     const auto own = std::find_if(elections_.rbegin(), elections_.rend(),
                                   [&](const Election& e) { return e.leader == s.self; });
     if (own == elections_.rend() || own->term == s.term)
-        return fmt::format("leader of term {}", s.term.value);
-    return fmt::format("which had led term {} and was stepping down in term {}", own->term.value,
-                       s.term.value);
+        return fmt::format("leader of term {}", s.term);
+    return fmt::format("which had led term {} and was stepping down in term {}", own->term, s.term);
 }
 
 // n2 is in term 1, gets the entries of n3 for term 2, and saves them before it enters that term. So

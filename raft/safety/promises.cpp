@@ -158,7 +158,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
             is_other_entry ? fmt::format("but it has entry {} there, not the leader's",
                                          text(entry_at(s.disk.log(), match)))
                            : fmt::format("but its disk had only term {} and the log up to index {}",
-                                         s.disk.term().value, s.disk.last().value);
+                                         s.disk.term(), s.disk.last().value);
         const char* danger = is_other_entry ? "The leader may count a copy that doesn't exist."
                                             : "The leader may count a copy that a crash can lose.";
         return details({is_other_entry ? "other_entries" : "acknowledgement",
@@ -212,7 +212,7 @@ bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
     const Facts facts{
         {FindingFact::whole_log_is_saved, is_for_votes && s.disk.holds(s.log.last())}};
     report_with(Check::persisted_before_sent, facts, [&] {
-        const std::uint64_t term = request.term.value;
+        const Term term = request.term;
         const std::string to = name_of(request.to);
         const std::string what =
             is_for_votes ? fmt::format("asked {} for its vote in term {}", to, term)

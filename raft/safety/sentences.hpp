@@ -14,14 +14,14 @@
 namespace whitewater::raft {
 
 // Returns a part of a sentence as people read it: "n1" for a server, "7 (term 3)" for an entry, and
-// the number for a term or an index. Anything else stays as it is.
+// the number for an index. Anything else stays as it is.
 template <class Part>
 auto in_words(const Part& part) {
     if constexpr (std::is_same_v<Part, NodeId>)
         return name_of(part);
     else if constexpr (std::is_same_v<Part, EntryId>)
         return text(part);
-    else if constexpr (std::is_same_v<Part, Term> || std::is_same_v<Part, Index>)
+    else if constexpr (std::is_same_v<Part, Index>)
         return part.value;
     else
         return part;

@@ -8,7 +8,6 @@
 
 #include "raft/guest/guest.hpp"
 #include "scenarios/failure/guest_tap.hpp"
-#include "scenarios/runner/judge/judge.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -64,7 +63,6 @@ CallTap::CallTap(RunOptions& options, Listener listener)
       collector_(*options.trace),
       // The events go on to the sink that the run would have had without this tap.
       next_(options.recording == nullptr ? collector_ : *options.recording) {
-    traits_ = judge_for(options).traits;
     options.recording = this;
     const auto guest_tap = std::make_shared<GuestTap>(
         [this](const CallPart& part) { tell(part.kind, part.node, part.text, part.words); });
@@ -83,8 +81,7 @@ void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::stri
     // Skips calls made before any event. They belong to an untraced trial run, which run() makes
     // first if `raft audit` is on.
     if (last_ == 0) return;
-    listener_({kind, node, last_, activity().now, in_terms_of(traits_, std::move(text)),
-               std::move(words)});
+    listener_({kind, node, last_, activity().now, std::move(text), std::move(words)});
 }
 
 void CallTap::on_record(const sim::Record& record, std::string_view text) {

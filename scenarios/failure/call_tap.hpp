@@ -50,7 +50,6 @@ class CallTap final : public sim::Sink {
 
   private:
     Listener listener_;
-    raft::Traits traits_;
     sim::Collector collector_;
     sim::Sink& next_;
     sim::Seq last_ = 0;

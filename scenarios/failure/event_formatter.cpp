@@ -65,7 +65,7 @@ std::string in_liveness_phase(std::string_view request) {
 
 std::string entry_text(std::uint64_t index, std::uint64_t term) {
     if (term == 0) return fmt::format("entry {}", index);
-    return fmt::format("entry {} (term {})", index, term);
+    return fmt::format("entry {} (term {})", index, raft::Term{term});
 }
 
 std::string word_or_number(const WordList* words, std::uint64_t value) {
@@ -119,9 +119,10 @@ bool EventFormatter::is_notable(const Record& record) const {
 
 std::string EventFormatter::describe(const Record& record) const {
     const EventPhrase* const phrase = phrase_of(record);
-    if (phrase == nullptr) return in_terms_of(traits_, by_schema(record));
+    const raft::TermNotation notation(traits_);
+    if (phrase == nullptr) return by_schema(record);
     const bool is_brief = wording_ == Wording::brief || phrase->sentence.empty();
-    return in_terms_of(traits_, expand(is_brief ? phrase->words : phrase->sentence, record).text);
+    return expand(is_brief ? phrase->words : phrase->sentence, record).text;
 }
 
 std::vector<std::string> EventFormatter::remarks(const Record& record) const {
@@ -194,7 +195,7 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
             std::replace(label.text.begin(), label.text.end(), '_', ' ');
         return label;
     }
-    if (placeholder == "term") return number(nullptr, record.term);
+    if (placeholder == "term") return {raft::term_text({record.term}), record.term == 0};
     if (placeholder == "a") return number(names.a.words, record.a);
     if (placeholder == "b") return number(names.b.words, record.b);
     if (placeholder == "entry") return {entry_text(record.a, record.term), record.a == 0};
@@ -343,7 +344,7 @@ std::string EventFormatter::by_schema(const Record& record) const {
             fmt::format(" {} {}", printable(meaning.key), word_or_number(meaning.words, number));
     };
     column(names.label, record.label);
-    if (record.term != 0) text += fmt::format(" term {}", record.term);
+    if (record.term != 0) text += fmt::format(" term {}", raft::Term{record.term});
     column(names.a, record.a);
     column(names.b, record.b);
     if (record.op != OperationId{}) text += " about " + operation(record, Naming::with_client).text;

@@ -323,6 +323,7 @@ bool is_outside_raft_log(const RecordedRun& run) {
 }
 
 std::string failure_report(const RecordedRun& run, const ReportContext& context) {
+    const raft::TermNotation notation(kv::traits_in(run.trace));
     return ReportText(run, context).text();
 }
 

@@ -53,8 +53,8 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
         while (joins_terms && end < entries.size() && entries[end].term == entry.term) ++end;
         if (i > 0) text += ", ";
         if (end > i + 1)
-            text +=
-                fmt::format("entries {} to {} (term {})", first + i, first + end - 1, entry.term);
+            text += fmt::format("entries {} to {} (term {})", first + i, first + end - 1,
+                                raft::Term{entry.term});
         else
             text += fmt::format("{} [{}]", entry_text(first + i, entry.term), content_words(entry));
     }
@@ -62,7 +62,7 @@ std::string log_words(std::uint64_t first, std::span<const ww_entry> entries) {
 }
 
 std::string term_and_vote(std::uint64_t term, std::uint32_t vote) {
-    return fmt::format("term {}, {}", term,
+    return fmt::format("term {}, {}", raft::Term{term},
                        vote == 0 ? "no vote" : fmt::format("vote for n{}", vote));
 }
 
@@ -233,7 +233,7 @@ std::string sent_words(const ww_message& message) {
     if (message.stream != 0 && message.stream_action != WW_STREAM_WRITE)
         return fmt::format("{} on a stream", stream_word(message.stream_action));
     std::string text = guest_message_name(message.kind);
-    if (message.term != 0) text += fmt::format(" term {}", message.term);
+    if (message.term != 0) text += fmt::format(" term {}", raft::Term{message.term});
     // Read `accepted` only in replies. The checks ignore it in a request, so an adapter may leave
     // anything there.
     const bool is_reply =
@@ -325,7 +325,7 @@ std::string status_words(const ww_status& status, const std::vector<ww_member>& 
     std::string text =
         fmt::format("{}, term {}, commit {}",
                     guest_role_names[status.role < guest_role_names.size() ? status.role : 0],
-                    status.term, status.commit_index);
+                    raft::Term{status.term}, status.commit_index);
     if (status.role != WW_LEADER && status.leader != 0)
         text += fmt::format(", follows n{}", status.leader);
     if (status.role == WW_LEADER && status.match_index != nullptr)

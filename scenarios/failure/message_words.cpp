@@ -66,7 +66,7 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
         text += fmt::format(" (hint: go on at {}{})", next,
                             term ? fmt::format(", term {}", *term) : "");
     else if (term)
-        text += fmt::format(" (it has term {} from {} on)", *term, next);
+        text += fmt::format(" (it has term {} from {} on)", raft::Term{*term}, next);
     else if (next != 0)
         text += fmt::format(" (it ends at {})", next - 1);
     if (const NodeSet leader = details.nodes(TraceDetail::leader); !leader.is_empty())
@@ -80,7 +80,7 @@ std::string message_words(const sim::Record& sent, sim::Details details, const s
     const bool is_answer = details.find(TraceDetail::outcome).has_value();
     if (sent.op != OperationId{})
         return is_answer ? " -> " + answer_words(sent, details, names) : "";
-    std::string term = sent.term == 0 ? "" : fmt::format(" term {}", sent.term);
+    std::string term = sent.term == 0 ? "" : fmt::format(" term {}", raft::Term{sent.term});
     if (details.find(TraceDetail::retransmission)) term.insert(0, " (again)");
     if (is_answer) return term + ": " + answer_words(sent, details, names);
     return term + entry_words(sent, details) + chunk_words(details);

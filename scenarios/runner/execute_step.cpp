@@ -65,8 +65,8 @@ void StepRunner::execute(const Let& let, const Step& step) {
         if (cluster_.view(id).term != cluster_.view(first).term)
             return fail(step, {who.at, fmt::format("{} is in term {}, but {} is in term {}; name "
                                                    "one node",
-                                                   name_of(first), cluster_.view(first).term.value,
-                                                   name_of(id), cluster_.view(id).term.value)});
+                                                   name_of(first), cluster_.view(first).term,
+                                                   name_of(id), cluster_.view(id).term)});
     named_.terms[let.name] = cluster_.view(first).term.value;
 }
 

@@ -32,9 +32,9 @@ std::string acknowledgments(const RepliesClaim& claim) {
     if (!claim.silent.is_empty()) parts.push_back("none from " + list_of(claim.silent));
     if (claim.replies.empty())
         return fmt::format("{} had received no acknowledgment of an append in term {}.",
-                           name_of(claim.leader), claim.term.value);
+                           name_of(claim.leader), claim.term);
     return fmt::format("For its appends in term {}, {} had received acknowledgments {}.",
-                       claim.term.value, name_of(claim.leader), fmt::join(parts, "; "));
+                       claim.term, name_of(claim.leader), fmt::join(parts, "; "));
 }
 
 // Returns sentences on how long ago each follower had last confirmed the leader, from which a
@@ -52,7 +52,7 @@ std::string confirmations(const RepliesClaim& claim) {
     }
     if (!claim.silent.is_empty())
         text += fmt::format("{} had received no acknowledgment of an append from {} in term {}. ",
-                            leader, list_of(claim.silent), claim.term.value);
+                            leader, list_of(claim.silent), claim.term);
     if (!text.empty()) text.pop_back();  // the space after the last sentence
     return text;
 }
@@ -64,7 +64,7 @@ std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log) {
     std::vector<std::string> runs;
     for (const auto& [first, last] : log) {
         const std::string from = first == last.index ? "" : fmt::format("{} to ", first.value);
-        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term.value));
+        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term));
     }
     return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
                        log.front().first == log.back().last.index ? "entry" : "entries",
@@ -89,10 +89,9 @@ std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps) {
 std::string sentence(const VoteClaim& claim) {
     const std::string voter = name_of(claim.voter);
     const std::string candidate = name_of(claim.candidate);
-    std::string text =
-        fmt::format("{} voted for {} in term {}. {}'s log {}, and {}'s own {}", voter, candidate,
-                    claim.term.value, candidate, end_of_log(claim.candidate_last), voter,
-                    end_of_log(claim.voter_last));
+    std::string text = fmt::format(
+        "{} voted for {} in term {}. {}'s log {}, and {}'s own {}", voter, candidate, claim.term,
+        candidate, end_of_log(claim.candidate_last), voter, end_of_log(claim.voter_last));
     const bool is_compacted =
         claim.snapshot != raft::Index{} && claim.snapshot >= claim.voter_last.index;
     text += is_compacted ? ", which was also the end of its snapshot." : ".";

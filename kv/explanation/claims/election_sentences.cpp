@@ -19,7 +19,7 @@ std::string message_text(const Miscount& miscount) {
     const std::string voter = name_of(miscount.voter);
     if (miscount.message == 0) return fmt::format("a vote from {}", voter);
     if (miscount.kind == raft::MessageKind::request_vote_reply)
-        return fmt::format("{}'s reply of term {}", voter, miscount.term.value);
+        return fmt::format("{}'s reply of term {}", voter, miscount.term);
     if (miscount.kind == raft::MessageKind::pre_vote_reply)
         return fmt::format("{}'s pre-vote reply", voter);
     return fmt::format("a message from {}", voter);
@@ -34,7 +34,7 @@ std::string miscount_sentences(NodeId leader, raft::Term term, const Ballots& ba
     if (messages.empty() || miscounted(ballots) == NodeSet::of(leader)) return {};
     return fmt::format(
         " {} also counted {}, but {} had sent it no vote in term {}. The mistake is {}'s.",
-        name_of(leader), messages, list_of(miscounted(ballots)), term.value, name_of(leader));
+        name_of(leader), messages, list_of(miscounted(ballots)), term, name_of(leader));
 }
 
 // "n1 and n2 elected n1"
@@ -64,7 +64,7 @@ std::string sentence(const ElectedClaim& claim) {
             : fmt::format("with {}the {} of {}", has_majority ? "" : "only ",
                           plural("vote", ballots.votes.size()), list_of(ballots.votes));
     std::string text = fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader),
-                                   claim.term.value, votes, share_of(ballots.votes, claim.members));
+                                   claim.term, votes, share_of(ballots.votes, claim.members));
     if (!has_majority && !ballots.repeated.is_empty())
         text += fmt::format(" It had counted the {} of {} more than once.",
                             plural("vote", ballots.repeated.size()), list_of(ballots.repeated));
@@ -101,16 +101,16 @@ std::string sentence(const DiskClaim& claim) {
     const std::string vote =
         claim.vote == nobody ? "no vote" : fmt::format("a vote for {}", name_of(claim.vote));
     return fmt::format("At that point, {}'s disk held term {} and {}.", name_of(claim.node),
-                       claim.term.value, vote);
+                       claim.term, vote);
 }
 
 std::string sentence(const ForgottenStateClaim& claim) {
     if (claim.term < claim.durable_term)
         return fmt::format("But it had reported term {} as durable, so {} forgot that term.",
-                           claim.durable_term.value, name_of(claim.node));
+                           claim.durable_term, name_of(claim.node));
     return fmt::format(
         "But it had reported term {} and a vote for {} as durable, so {} forgot its vote.",
-        claim.durable_term.value, name_of(claim.durable_vote), name_of(claim.node));
+        claim.durable_term, name_of(claim.durable_vote), name_of(claim.node));
 }
 
 std::string sentence(const BeliefClaim& claim) {
@@ -118,16 +118,16 @@ std::string sentence(const BeliefClaim& claim) {
     if (claim.led != raft::Term{})
         return fmt::format(
             "{} was stepping down as leader of term {}, because it had learned of term {}.", node,
-            claim.led.value, claim.term.value);
+            claim.led, claim.term);
     if (claim.role == raft::Role::leader)
-        return fmt::format("{} believed it was the leader of term {}.", node, claim.term.value);
+        return fmt::format("{} believed it was the leader of term {}.", node, claim.term);
     return fmt::format("{} was a {} in term {}.", node, spaced(raft::name_of(claim.role)),
-                       claim.term.value);
+                       claim.term);
 }
 
 std::string sentence(const DeposedClaim& claim) {
     return fmt::format("But {} earlier, {} had become leader of term {}.", span_text(claim.before),
-                       name_of(claim.leader), claim.term.value);
+                       name_of(claim.leader), claim.term);
 }
 
 std::string sentence(const UnconfirmedLeaderClaim& claim) {

@@ -126,7 +126,7 @@ std::string filled_in(const char* form, const EventClaim& claim) {
         fmt::arg("request", request), fmt::arg("entry", entry), fmt::arg("seq", record.seq),
         fmt::arg("answer", node + " received " + server + "'s answer to " + request),
         fmt::arg("text", claim.text), fmt::arg("value", '"' + shortened(claim.text) + '"'),
-        fmt::arg("term", record.term), fmt::arg("index", record.a),
+        fmt::arg("term", raft::Term{record.term}), fmt::arg("index", record.a),
         fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
 }
 
@@ -135,9 +135,9 @@ std::string lease_sentence(const Record& record) {
     if (record.b == 0) return node + " gave up its lease.";
     const Time end{static_cast<std::int64_t>(record.b)};
     if (end == Time::never())
-        return fmt::format("{}'s lease in term {} now had no end.", node, record.term);
-    return fmt::format("{}'s lease in term {} now lasted until {}{}.", node, record.term,
-                       to_text(end),
+        return fmt::format("{}'s lease in term {} now had no end.", node, raft::Term{record.term});
+    return fmt::format("{}'s lease in term {} now lasted until {}{}.", node,
+                       raft::Term{record.term}, to_text(end),
                        end > record.time ? ", for another " + span_text(end - record.time) : "");
 }
 
@@ -186,8 +186,8 @@ std::string restart_sentence(NodeSet nodes, const Record& recovered) {
     const std::string log = recovered.a == 0 ? "an empty log"
                                              : fmt::format("a log of {} {}", recovered.a,
                                                            recovered.a == 1 ? "entry" : "entries");
-    return fmt::format("{} restarted in term {} with {} and {}.", list_of(nodes), recovered.term,
-                       vote, log);
+    return fmt::format("{} restarted in term {} with {} and {}.", list_of(nodes),
+                       raft::Term{recovered.term}, vote, log);
 }
 
 std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim) {

@@ -27,7 +27,7 @@ std::string sentence(const TriggerClaim& claim) {
     std::string text =
         fmt::format("{} had just received a message from {} ({}, term {}), sent {} earlier.",
                     name_of(claim.node), name_of(claim.from), spaced(raft::name_of(claim.kind)),
-                    claim.term.value, span_text(claim.age));
+                    claim.term, span_text(claim.age));
     if (claim.overtaken_by != 0) text += " A later message of this kind had overtaken it.";
     if (claim.first_arrival != 0)
         text += " It was a duplicate: the same message had arrived before.";

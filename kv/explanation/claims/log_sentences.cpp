@@ -14,7 +14,7 @@ std::string sentence(const CopiesClaim& claim) {
                                   list_of(claim.on_disk));
     std::string text =
         fmt::format("Entry {} (term {}) was durable {} {}.", claim.entry.index.value,
-                    claim.entry.term.value, servers, share_of(claim.on_disk, claim.members));
+                    claim.entry.term, servers, share_of(claim.on_disk, claim.members));
     if (!claim.unsynced.is_empty())
         text += fmt::format(" {} had written it but not synced it.", list_of(claim.unsynced));
     if (!claim.in_memory.is_empty())
@@ -64,7 +64,7 @@ std::string sentence(const NoCommitInTermClaim& claim) {
     return fmt::format(
         "{} had not committed an entry of its own term {} yet. The last committed entry that it "
         "knew of was {}, so it could not know what else earlier leaders had committed.",
-        name_of(claim.node), claim.term.value, name(claim.committed));
+        name_of(claim.node), claim.term, name(claim.committed));
 }
 
 std::string sentence(const OldTermCommitClaim& claim) {
@@ -72,7 +72,7 @@ std::string sentence(const OldTermCommitClaim& claim) {
         "{} was leader of term {}, but this entry is from term {}. Voters prefer the log whose "
         "last entry has the later term, and {}'s log ended with {}. So {} could still win an "
         "election and overwrite {}.",
-        name_of(claim.leader), claim.term.value, claim.entry.term.value, name_of(claim.rival),
+        name_of(claim.leader), claim.term, claim.entry.term, name_of(claim.rival),
         name(claim.rival_last), name_of(claim.rival), name(claim.entry));
 }
 

@@ -106,7 +106,7 @@ std::string subject_of(const MessageClaim& claim) {
     const bool is_fetch =
         last_term_of_fetch(sent, sim::Details{std::span(claim.details)}).has_value();
     const std::string message =
-        fmt::format("({}, term {})", is_fetch ? "fetch" : kind_of(sent), sent.term);
+        fmt::format("({}, term {})", is_fetch ? "fetch" : kind_of(sent), raft::Term{sent.term});
     if (claim.use == MessageClaim::Use::sent)
         return fmt::format("{}'s last message of its kind to {} {}", name_of(sent.node),
                            name_of(sent.peer), message);

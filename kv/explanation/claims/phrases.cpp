@@ -17,7 +17,7 @@ std::string shortened(std::string_view text) {
 }
 
 std::string name(raft::EntryId entry) {
-    return fmt::format("entry {} (term {})", entry.index.value, entry.term.value);
+    return fmt::format("entry {} (term {})", entry.index.value, entry.term);
 }
 
 std::string spaced(std::string_view name) {

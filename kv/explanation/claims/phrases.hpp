@@ -8,6 +8,7 @@
 
 #include "raft/configuration.hpp"
 #include "raft/consensus.hpp"
+#include "raft/judge/traits.hpp"
 #include "raft/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"

@@ -31,7 +31,7 @@ std::string append_phrase(std::uint64_t last, sim::Details details) {
         text = fmt::format("an append of entries {} to {} (", previous + 1, last);
     if (previous != 0)
         text += fmt::format("after entry {} of term {}, ", previous,
-                            details.find(TraceDetail::prev_term).value_or(0));
+                            raft::Term{details.find(TraceDetail::prev_term).value_or(0)});
     return text + fmt::format("commit index {})", commit);
 }
 
@@ -41,11 +41,11 @@ std::string vote_phrase(const sim::Record& message, sim::Details details) {
     if (!is_request(kind)) {
         if (details.is_empty()) return fmt::format("a reply about a {}", vote);
         return fmt::format("a {} {} in term {}", is_refusal(details) ? "refused" : "granted", vote,
-                           message.term);
+                           raft::Term{message.term});
     }
-    std::string text = fmt::format("a request for a {} in term {}", vote, message.term);
+    std::string text = fmt::format("a request for a {} in term {}", vote, raft::Term{message.term});
     if (const auto term = details.find(TraceDetail::last_term))
-        text += fmt::format(" (last entry {} of term {})", message.a, *term);
+        text += fmt::format(" (last entry {} of term {})", message.a, raft::Term{*term});
     return text;
 }
 
@@ -54,7 +54,7 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
     if (field == "node") return name_of(event.node);
     if (field == "peer") return name_of(event.peer);
     if (field == "index") return std::to_string(event.a);
-    if (field == "term") return std::to_string(event.term);
+    if (field == "term") return raft::term_text({event.term});
     if (field == "time") return to_text(event.time);
     if (field == "text") return '"' + cited.event.text + '"';
     if (field == "request") return '"' + shortened(cited.event.request) + '"';
@@ -71,13 +71,12 @@ std::string field_of(const KnowledgeClaim& state, std::string_view field) {
                (state.snapshot.value == 0 ? "" : ", counting those in its snapshot");
     // Templates are literals in our own code, so an unknown field is a bug, and not bad input.
     CHECK(field == "role");
-    if (state.role == raft::Role::leader)
-        return fmt::format("the leader of term {}", state.term.value);
+    if (state.role == raft::Role::leader) return fmt::format("the leader of term {}", state.term);
     // n1 votes for itself in term 2, and waits for that save. A trace of another Raft shows it as a
     // candidate only afterwards, so "follower" could be false.
     if (state.role == raft::Role::follower && state.vote == state.node)
-        return fmt::format("a server that had voted for itself in term {}", state.term.value);
-    return fmt::format("a {} in term {}", spaced(raft::name_of(state.role)), state.term.value);
+        return fmt::format("a server that had voted for itself in term {}", state.term);
+    return fmt::format("a {} in term {}", spaced(raft::name_of(state.role)), state.term);
 }
 
 std::string field_of(const EventCount& counted, std::string_view field) {
@@ -171,8 +170,9 @@ std::string message_phrase(const CitedEvent& message) {
     if (kind == request) return fmt::format("the request \"{}\"", shortened(message.event.request));
     // A fetch has the kind append_entries_reply, so it must be recognized before the real replies.
     if (const auto term = last_term_of_fetch(event, details))
-        return event.a == 0 ? "a fetch from the start of the log"
-                            : fmt::format("a fetch after entry {} of term {}", event.a, *term);
+        return event.a == 0
+                   ? "a fetch from the start of the log"
+                   : fmt::format("a fetch after entry {} of term {}", event.a, raft::Term{*term});
     if (kind == append_entries_reply && !details.is_empty()) {
         if (is_refusal(details)) return "a rejection";
         return event.a == 0 ? "a reply to a heartbeat"

@@ -222,7 +222,7 @@ class FileHistory {
     // Adds a row for the state that the store has reported as saved. After a failed append, the
     // trace repeats the old state, which gets no row.
     void add_successful_save(const Record& state) {
-        std::vector<std::string> parts{fmt::format("term {}", state.term)};
+        std::vector<std::string> parts{fmt::format("term {}", raft::Term{state.term})};
         if (state.peer != nobody) parts.push_back("its vote for " + name_of(state.peer));
         if (state.a != 0) parts.push_back(fmt::format("its log up to entry {}", state.a));
         const std::string words = "promised " + joined(parts);

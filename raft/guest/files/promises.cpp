@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
+#include "raft/judge/traits.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
 
@@ -167,13 +168,13 @@ std::optional<Promises::DataLoss> Promises::check_vote(const ww_save& found) con
             fmt::format(
                 "has {} in term {}, but had persisted a vote for n{}",
                 found.voted_for == 0 ? "no vote" : fmt::format("a vote for n{}", found.voted_for),
-                found.term, promised.detail)};
+                Term{found.term}, promised.detail)};
     }
     // An unfinished save may have written its term, but not yet its vote.
     for (const PossibleValue& possible : vote_.possible_values)
         if (possible.value.number == found.term) return std::nullopt;
-    return DataLoss{"lost_term", fmt::format("has term {}, but had persisted term {}", found.term,
-                                             promised.number)};
+    return DataLoss{"lost_term", fmt::format("has term {}, but had persisted term {}",
+                                             Term{found.term}, Term{promised.number})};
 }
 
 std::optional<Promises::DataLoss> Promises::check_read(std::uint64_t index, Value found) const {
@@ -194,7 +195,7 @@ std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Val
                                                     : known->second.allows(found);
     if (is_allowed) return std::nullopt;
     const auto name = [index](Value entry) {
-        return fmt::format("entry {} of term {}", index, entry.number);
+        return fmt::format("entry {} of term {}", index, Term{entry.number});
     };
     const Value promised = known == entries_.end() ? Value{} : known->second.value;
     if (!found.exists())
@@ -202,7 +203,7 @@ std::optional<Promises::DataLoss> Promises::check_entry(std::uint64_t index, Val
                         fmt::format("lacks {}, which it had persisted", name(promised))};
     if (promised.exists() && promised.number != found.number)
         return DataLoss{"wrong_entry", fmt::format("has {}, but had persisted one of term {}",
-                                                   name(found), promised.number)};
+                                                   name(found), Term{promised.number})};
     if (promised.exists() || known == entries_.end() || !known->second.possible_values.empty())
         return DataLoss{
             "wrong_entry",

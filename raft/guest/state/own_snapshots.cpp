@@ -28,7 +28,7 @@ ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
         throw ConsensusFailure{
             "impossible snapshot",
             fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",
-                        own.index, own.term),
+                        own.index, Term{own.term}),
             "", "wrong_state"};
     const StateMachine::State empty = machine_.state_after(std::nullopt, {});
     sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},

@@ -58,7 +58,6 @@ bool Ledger::wants(Check check, Excuse excuse) {
 void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
     const Check check = check_of(violation);
     if (!excuse.empty()) violation.gravity = Gravity::advice;
-    violation.sentence = in_terms_of(traits, std::move(violation.sentence));
     if (causes && findings.fails(violation.gravity) && !findings.is_skipped(check))
         causes->add(violation, cluster);
     // Without any `--known`, nothing can be excused as a consequence.

@@ -106,15 +106,11 @@ class LogTable {
             commands_.emplace(raft::EntryId{{event.term}, {event.a}}, requests_[event.op]);
     }
 
-    std::string term_words(raft::Term term) const {
-        return in_terms_of(traits_, fmt::format("term {}", term.value));
-    }
-
     // Returns the cell with a server's state, such as "leader, term 2, snapshot at 5".
     std::string state_of(NodeId id) const {
         const kv::ServerView& view = views_[id];
         if (!view.is_up) return "down";
-        std::string state = term_words(view.term);
+        std::string state = fmt::format("term {}", view.term);
         // n1 votes for itself, and waits for that save. A trace of another Raft shows it as a
         // candidate only afterwards, so "follower" could be false.
         const bool may_be_candidate = !trace_.raft.empty() && view.role == raft::Role::follower &&
@@ -135,7 +131,7 @@ class LogTable {
         if (index > view.last) return {};
         const raft::EntryId entry{view.term_at(index), index};
         // Term 0 means that the trace doesn't tell the entry's term.
-        std::string cell = entry.term == raft::Term{} ? "?" : term_words(entry.term);
+        std::string cell = entry.term == raft::Term{} ? "?" : fmt::format("term {}", entry.term);
         // Show the command only if it is unambiguous. A buggy Raft may give two commands the same
         // index and term.
         if (index == focus && commands_.count(entry) == 1 && !has_ambiguous_entries(trace_))
@@ -174,7 +170,7 @@ class LogTable {
     }
 
     const sim::Trace& trace_;
-    const raft::Traits traits_ = kv::traits_in(trace_);
+    const raft::TermNotation notation_{kv::traits_in(trace_)};
     kv::ServerViews views_;
     NodeSet servers_;  // that have started
     std::set<raft::Evidence> unreported_;

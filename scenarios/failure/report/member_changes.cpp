@@ -74,7 +74,7 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *change.appended;
         table += fmt::format(
-            "|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, entry.term,
+            "|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, raft::Term{entry.term},
             change.members.empty() ? "not reported yet" : markdown_escaped(change.members),
             name_of(entry.node), time_with_six_decimals(entry.time), change.first_use,
             change.committed);

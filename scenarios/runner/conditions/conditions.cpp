@@ -89,13 +89,14 @@ struct Evaluator {
         }
         const std::uint64_t sum = test.term + (has_base ? base->second : 0);
         const std::uint64_t term = std::max(sum, test.term);  // even if the sum overflows
-        const auto term_of = [&](NodeId id) { return cluster.view(id).term.value; };
+        const auto term_of = [&](NodeId id) { return cluster.view(id).term; };
         const bool is_true = evaluation.holds_for_nodes(
-            test.who, [&](NodeId id) { return holds(term_of(id), test.comparison, term); },
+            test.who, [&](NodeId id) { return holds(term_of(id).value, test.comparison, term); },
             [&](NodeId id) { return NodePredicate::has(fmt::format("term {}", term_of(id))); });
         if (has_base)
-            evaluation.saw(
-                [&] { return fmt::format(", and '{}' is term {}", test.base, base->second); });
+            evaluation.saw([&] {
+                return fmt::format(", and '{}' is term {}", test.base, raft::Term{base->second});
+            });
         return is_true;
     }
 
@@ -312,7 +313,7 @@ std::string describe(const kv::Cluster& cluster) {
         if (view.is_up)
             text += fmt::format(
                 "{} {} in term {} ({}committed {}, applied {})", name_of(id),
-                raft::name_of(view.role), view.term.value,
+                raft::name_of(view.role), view.term,
                 cluster.settings().traits.hides_log ? "" : fmt::format("log {}, ", view.last.value),
                 view.committed.value, view.applied.value);
         else

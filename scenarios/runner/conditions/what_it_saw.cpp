@@ -65,7 +65,10 @@ std::string convergence(const kv::Cluster& cluster) {
     };
     const std::string of_whole_log = fmt::format(" of {}", leader.last.value);
 
-    if (differs(&View::term)) return compared("term {}", &View::term);
+    if (differs(&View::term))
+        return describe_each(cluster.converging_members(), [&](NodeId id) {
+            return NodePredicate::has(fmt::format("term {}", cluster.view(id).term));
+        });
     // Without a log in view, only the applied entries can be compared with the commit index.
     if (cluster.settings().traits.hides_log)
         return compared("applied {} entries", &View::applied) +

@@ -286,7 +286,7 @@ std::string Campaign::obstacle() const {
 // Returns "its log ends at entry 3 (term 1), n1's and n2's at entry 5 (term 1)".
 std::string Campaign::log_ends(NodeSet ahead) const {
     const auto place = [](raft::EntryId last) {
-        return fmt::format("at entry {} (term {})", last.index.value, last.term.value);
+        return fmt::format("at entry {} (term {})", last.index.value, last.term);
     };
     const raft::EntryId own = last_entry(cluster_.view(candidate_));
     std::string text =

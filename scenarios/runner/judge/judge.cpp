@@ -174,7 +174,6 @@ Judge judge_for(const RunOptions& options) {
 void Judge::admit(Finding finding, RunResult& result) const {
     using enum raft::Ruling;
     if (!is_strict) finding.facts.add(raft::FindingFact::not_strict);
-    finding.sentence = in_terms_of(traits, std::move(finding.sentence));
     const raft::JudgeRow* row = row_for(finding.id, finding.facts, traits);
     if (row == nullptr) return result.findings.push_back(std::move(finding));
     switch (row->ruling) {

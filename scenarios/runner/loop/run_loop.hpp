@@ -94,6 +94,7 @@ class RunLoop {
     const Scenario& scenario_;
     const RunOptions& options_;
     Judge judge_;
+    raft::TermNotation notation_{judge_.traits};
     Activity& activity_ = activity();
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;

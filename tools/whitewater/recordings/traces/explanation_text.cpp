@@ -19,10 +19,13 @@ namespace {
 
 // Returns a table of the servers' states right after the event.
 std::string state_table(const sim::Trace& trace, sim::Seq event) {
-    constexpr const char* row = "  {:<8}{:<15}{:>4}{:>6}{:>12}{:>9}{:>9}{:>8}\n";
+    constexpr const char* row = "  {:<8}{:<15}{:>{}}{:>6}{:>12}{:>9}{:>9}{:>8}\n";
+    const raft::Traits traits = kv::traits_in(trace);
+    const int term_width = traits.has_paired_terms ? 9 : 4;  // "(12, n3)" and a space
     std::string table = fmt::format("the servers after event {}\n", event);
-    table += fmt::format(row, "server", "role", "term", "vote", "last entry", "of term", "durable",
-                         "commit");
+    table += fmt::format(row, "server", "role", "term", term_width, "vote", "last entry", "of term",
+                         "durable", "commit");
+    const raft::TermNotation notation(traits);
     kv::TraceIndex index(trace);
     for (const NodeId server : index.servers()) {
         const kv::ServerView& view = index.server(server, event);
@@ -31,8 +34,8 @@ std::string state_table(const sim::Trace& trace, sim::Seq event) {
             continue;
         }
         const std::string vote = view.vote == nobody ? "-" : name_of(view.vote);
-        table += fmt::format(row, name_of(server), name_of(view.role), view.term.value, vote,
-                             view.last.value, view.term_at(view.last).value, view.durable.value,
+        table += fmt::format(row, name_of(server), name_of(view.role), view.term, term_width, vote,
+                             view.last.value, view.term_at(view.last), view.durable.value,
                              view.committed.value);
     }
     return table;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "kv/explanation/files/file_words.hpp"
+#include "kv/observe/membership.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/recordings/traces/export/export.hpp"
 #include "tools/whitewater/recordings/traces/export/perfetto_events.hpp"
@@ -161,7 +162,7 @@ class PerfettoStates {
 
     void update_role(NodeId id, Time now) {
         Server& server = servers_[id];
-        std::string state = fmt::format("{}, term {}", role_of(server), server.term);
+        std::string state = fmt::format("{}, term {}", role_of(server), raft::Term{server.term});
         if (server.is_paused) state = "paused: " + state;
         if (!server.is_up) state = "down";
         if (state == server.state) return;
@@ -268,6 +269,7 @@ void write_names(NodeId id, std::size_t lanes, PerfettoEvents& events) {
 // correct.
 void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffer& buffer) {
     const EventFormatter formatter(trace);
+    const raft::TermNotation notation(kv::traits_in(trace));
     const std::vector<bool> wanted = selected_events(trace, filter, formatter);
     const std::vector<Arrow> arrows = arrows_in(trace, wanted);
     PerfettoEvents events(buffer);

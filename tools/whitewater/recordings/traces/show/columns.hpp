@@ -8,6 +8,7 @@
 #include <map>
 #include <string>
 
+#include "kv/observe/membership.hpp"
 #include "scenarios/failure/event_formatter.hpp"
 #include "sim/base/printable.hpp"
 
@@ -27,7 +28,8 @@ class Columns {
   public:
     // Makes a column for each node of the trace that is in `nodes`. If `nodes` is empty, all have
     // one. Keeps a reference to `names`, which are those of the trace.
-    Columns(const sim::Trace& trace, const sim::Names& names, NodeSet nodes) : names_(names) {
+    Columns(const sim::Trace& trace, const sim::Names& names, NodeSet nodes)
+        : names_(names), notation_(kv::traits_in(trace)) {
         const auto add = [&](NodeId id) {
             if (is_node(id) && (nodes.is_empty() || nodes.contains(id))) nodes_.try_emplace(id);
         };
@@ -35,7 +37,7 @@ class Columns {
         for (const sim::Fact& fact : trace.facts) {
             add(fact.entity);
             if (names.fields().word(fact.field) == "term")
-                width_ = std::max(width_, 1 + std::to_string(fact.after).size());
+                width_ = std::max(width_, 1 + raft::term_text({fact.after}).size());
         }
         for (const auto& [id, node] : nodes_) width_ = std::max(width_, name_of(id).size());
     }
@@ -55,7 +57,7 @@ class Columns {
         if (found == nodes_.end()) return;
         Node& node = found->second;
         const std::string_view field = names_.fields().word(fact.field);
-        if (field == "term") node.term = fact.after;
+        if (field == "term") node.term = {fact.after};
         if (field == "up") node.running = fact.after == 0 ? Running::down : Running::up;
         if (field != "role") return;
         node.role = glyph_of(scenarios::word_in(names_.values_of_field(fact.field), fact.after));
@@ -83,7 +85,7 @@ class Columns {
     struct Node {
         Running running{};
         char role = '.';
-        std::uint64_t term = 0;
+        raft::Term term{};
     };
 
     static std::string cell(const Node& node) {
@@ -93,6 +95,7 @@ class Columns {
     }
 
     const sim::Names& names_;
+    raft::TermNotation notation_;
     std::map<NodeId, Node> nodes_;
     std::size_t width_ = 2;  // of a cell without its brackets
 };

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "kv/explanation/claims/phrases.hpp"
+#include "kv/observe/membership.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "raft/consensus.hpp"
@@ -217,8 +218,8 @@ class ReasonFinder {
     static std::string words_for_silence(const Record& start, const Record& election,
                                          const Record* heard) {
         if (start.node == election.node) return {};
-        const std::string leader =
-            fmt::format("{}, the leader of term {}", name_of(election.node), election.term);
+        const std::string leader = fmt::format("{}, the leader of term {}", name_of(election.node),
+                                               raft::Term{election.term});
         if (heard == nullptr) return "; it has had no heartbeat from " + leader;
         return fmt::format("; the last heartbeat from {}, came {}", leader,
                            kv::earlier(start.time - heard->time));
@@ -271,8 +272,8 @@ class ReasonFinder {
         const EventSpan reign{election.seq, end.seq};
         obstacles_.add_server(end.node, {end.seq, end.seq});
         if (end.kind == sim::Kind::crash) return;
-        steps_[end.seq] =
-            fmt::format("{} steps down as the leader of term {}", name_of(end.node), election.term);
+        steps_[end.seq] = fmt::format("{} steps down as the leader of term {}", name_of(end.node),
+                                      raft::Term{election.term});
         if (const std::uint64_t term = search_.term_after_input(end); term > election.term) {
             const Record* rival = search_.last_in({1, end.seq - 1}, [&](const Record& event) {
                 return takes_role(event, raft::Role::candidate) && event.term > election.term &&
@@ -397,6 +398,7 @@ class ReasonFinder {
 }  // namespace
 
 Reasons reasons_for(const sim::Trace& trace, Seq event) {
+    const raft::TermNotation notation(kv::traits_in(trace));
     return ReasonFinder(trace).explain(trace.records[event - 1]);
 }
 
