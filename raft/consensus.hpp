@@ -300,6 +300,7 @@ struct ConsensusFailure {
     // If a guest has reported a crash as fields. Then `relation` is its message.
     std::string kind{};
     std::vector<std::string> frames{};
+    std::string message{};  // the reason alone, without the server or the program that gave it
 };
 
 // Lets consensus look ahead in the state machine, which gets the commands only after a step.

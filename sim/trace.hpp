@@ -243,6 +243,7 @@ struct TraceFinding {
     std::vector<Seq> events{};
     std::vector<OperationId> operations{};
     std::string gravity{};  // "harm", "hazard", or "advice"; empty: none of these, or unknown
+    std::string message{};  // the reason with which a server stopped, such as its panic
     friend bool operator==(const TraceFinding&, const TraceFinding&) = default;
 };
 

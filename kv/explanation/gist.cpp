@@ -117,19 +117,11 @@ std::string summary_of_agreement(const Step& step) {
     return {};
 }
 
-// Drops the words before a colon in the check's description, because they describe the check and
-// not Raft's rule.
-std::string_view requirement_of(raft::Check check) {
-    const std::string_view meaning = raft::check_row(check).meaning;
-    const std::size_t colon = meaning.find(": ");
-    return meaning.substr(colon == std::string_view::npos ? 0 : colon + 2);
-}
-
 std::string rule_sentence(raft::Check check) {
     const std::string_view section = raft::check_row(check).section;
     const std::string source =
         section.empty() ? "" : fmt::format(" (Ongaro's dissertation, {})", section);
-    return fmt::format("In a correct Raft, {}{}.", requirement_of(check), source);
+    return fmt::format("In a correct Raft, {}{}.", raft::check_row(check).meaning, source);
 }
 
 // Returns true if the claim only repeats what a report says above its story: the harm, the sentence
@@ -172,7 +164,7 @@ std::string summary_of_violation(const ViolationClaim& violation) {
         std::count(action.begin(), action.end(), ' ') >= min_words)
         return action;
     action.pop_back();
-    return fmt::format("{}, but in a correct Raft, {}.", action, requirement_of(*check));
+    return fmt::format("{}, but in a correct Raft, {}.", action, raft::check_row(*check).meaning);
 }
 
 // Returns true if the event deserves a row in the report's table of evidence. Violations and steps

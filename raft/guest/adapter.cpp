@@ -148,9 +148,11 @@ std::string problem_with_own_state(const ww_raft& raft) {
 
 [[noreturn]] void report_exception(const std::string& what) {
     const NodeId server = activity().server;
-    throw ConsensusFailure{"exception",
-                           fmt::format("{} threw an exception: {}", name_of(server), what), what,
-                           "uncaught", server};
+    ConsensusFailure failure{"exception",
+                             fmt::format("{} threw an exception: {}", name_of(server), what), what,
+                             "uncaught", server};
+    failure.message = what;
+    throw ConsensusFailure(std::move(failure));
 }
 
 template <class Call>

@@ -75,9 +75,10 @@ void Context::note(std::string_view line) const {
 
 void Context::fail(std::string name, std::string variant, std::string sentence) {
     if (failure) return;
-    failure = ConsensusFailure{std::move(name),
-                               fmt::format("{}: {}", name_of(settings.self), std::move(sentence)),
-                               "", std::move(variant), settings.self};
+    failure =
+        ConsensusFailure{std::move(name), fmt::format("{}: {}", name_of(settings.self), sentence),
+                         "", std::move(variant), settings.self};
+    failure->message = std::move(sentence);
 }
 
 void Context::fail(const ww_crash& crash) {

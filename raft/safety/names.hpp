@@ -159,8 +159,8 @@ inline constexpr std::array rows = {
              Harms{election_safety, leader_completeness}},
     CheckRow{"quorum_recount", "A leader is elected or commits without a quorum", rule,
              "§3.4, §3.5",
-             "Whitewater recounts independently: a quorum voted for each new leader, and each "
-             "entry that it commits is durable on at least one server in every quorum",
+             "a quorum voted for each new leader, and each entry that it commits is durable on at "
+             "least one server in every quorum",
              EvidenceSet{roles, log, commits, disk, votes_sent, acks_sent, members}, EvidenceSet{},
              hazard, Harms{election_safety, leader_completeness}},
     CheckRow{"counts_votes_sent", "A candidate counts a vote that it didn't receive", rule, "§3.4",

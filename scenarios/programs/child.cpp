@@ -94,8 +94,9 @@ void Child::report_end() {
     const std::string how = signal != 0 ? fmt::format("was ended by signal {}", signal)
                                         : fmt::format("exited with code {}",
                                                       WIFEXITED(status) ? WEXITSTATUS(status) : 0);
-    failure.sentence = fmt::format("'{}' {}{}{}", name_, how, reason.empty() ? "" : ": ",
-                                   utf8_prefix(reason, longest_quote));
+    failure.message = utf8_prefix(reason, longest_quote);
+    failure.sentence =
+        fmt::format("'{}' {}{}{}", name_, how, reason.empty() ? "" : ": ", failure.message);
     throw raft::ConsensusFailure(std::move(failure));
 }
 

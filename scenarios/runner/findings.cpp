@@ -99,6 +99,7 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     if (failure.name == "downgrade") verdict = Verdict::expectation;
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
+    finding.message = failure.message;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
     // These IDs would be the same for every crash, so the reason and the place make a better one.
@@ -201,7 +202,7 @@ void set_findings(sim::Trace& trace, const std::vector<Finding>& findings) {
                                   finding.sentence, finding.at, finding.event,
                                   static_cast<std::uint64_t>(finding.where.line), finding.servers,
                                   std::move(entries), finding.events, finding.operations,
-                                  std::string(gravity_of(finding))});
+                                  std::string(gravity_of(finding)), finding.message});
     }
 }
 
@@ -215,6 +216,7 @@ std::vector<Finding> findings_of(const sim::Trace& trace) {
         Finding& finding =
             findings.emplace_back(make_finding(*verdict, stored.id, stored.sentence));
         finding.name = stored.name;
+        finding.message = stored.message;
         finding.at = stored.at;
         finding.event = stored.event;
         finding.where.line = static_cast<int>(stored.line);

@@ -71,6 +71,7 @@ struct Finding {
     raft::Facts facts{};   // for the judge
     std::string hint{};    // a likely cause for which the run has evidence; it decides nothing
     Subcase subcase{};
+    std::string message{};  // the reason with which a server stopped, such as its panic
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;

@@ -13,7 +13,8 @@
 //                  version give the same one on every machine
 //   verdict        one line for people; empty until the run ends
 //   findings       only in JSON Lines, and only if there are any. They are as in --json, but
-//                  `at_us` is called `time`, and `signature` and empty lists are left out
+//                  `at_us` is called `time`, and `signature` and empty lists are left out. If a
+//                  server has stopped, `message` has the reason that it gave
 //   events, facts, texts
 //                  the number of each in the file
 //   scenario       the text of the scenario
@@ -36,6 +37,7 @@
 #include "sim/trace/invariants.hpp"
 #include "sim/trace/json_text.hpp"
 #include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
 
@@ -103,6 +105,7 @@ void append_finding(std::string& out, const TraceFinding& finding) {
     append_named_string(out, "id", finding.id);
     append_named_string(out, "gravity", finding.gravity);
     append_named_string(out, "sentence", finding.sentence);
+    append_named_string(out, "message", finding.message);
     out += fmt::format(R"(,"time":{},"event":{},"line":{})", finding.at.us, finding.event,
                        finding.line);
     append_named_list(out, "servers", finding.servers,
@@ -215,6 +218,8 @@ TraceFinding finding_in(const Json& json, FieldReader& fields) {
                          .event = fields.number(json, "event"),
                          .line = fields.number(json, "line")};
     finding.gravity = fields.optional_string(json, "gravity");
+    finding.message =
+        json.contains("message") ? fields.string(json, "message") : stop_message_in(finding);
     for (const Json& name : fields.optional_list(json, "servers")) {
         finding.servers.push_back(address_named(string_in(name).value_or("")).value_or(nobody));
         if (!is_node(finding.servers.back())) fields.report("servers");

@@ -8,6 +8,7 @@
 
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/script.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
 
@@ -91,6 +92,7 @@ TraceFinding finding_in(std::string verdict, std::string_view text) {
     finding.id = finding.id.substr(0, finding.id.find(':'));
     std::replace(finding.id.begin(), finding.id.end(), ' ', '_');
     if (finding.verdict == "safety") read_involved(finding);
+    finding.message = stop_message_in(finding);
     return finding;
 }
 
@@ -175,6 +177,18 @@ void read_verdict(Trace& trace) {
 }
 
 }  // namespace
+
+std::string stop_message_in(const TraceFinding& finding) {
+    const std::string& name = finding.name;
+    if (name != "exit" && name != "failure" && name != "exception" &&
+        finding.id != "adapter.receiver")
+        return {};
+    std::string_view text = finding.sentence;
+    text = text.substr(0, text.find('\n'));
+    for (const char* start : {"at ", name == "exit" ? "'" : "n"})
+        if (text.starts_with(start) && text.find(": ") != std::string_view::npos) take_part(text);
+    return text == finding.sentence ? "" : std::string(text);
+}
 
 void upgrade_findings(Trace& trace) {
     for (Schema::KindRow& row : trace.schema.kinds) {

@@ -14,6 +14,10 @@ namespace whitewater::sim {
 // known form stays as it is. REQUIRES: the trace has no details and no findings.
 void upgrade(Trace& trace);
 
+// Returns the `message` of a finding that was stored without one, in any format: "index out of
+// range" for the sentence "at 1.2s: n1: index out of range". Returns "" if no server has stopped.
+std::string stop_message_in(const TraceFinding& finding);
+
 // Returns the addresses that are words of `text`.
 NodeSet addresses_in(std::string_view text);
 

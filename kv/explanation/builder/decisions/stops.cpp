@@ -8,16 +8,12 @@ namespace whitewater::kv::decisions {
 
 namespace {
 
-// Returns the server's panic or exit message, without the time and the exit code that the finding
-// begins with.
+// Returns the first line of the server's panic or exit message. A process that exits without one
+// has only the finding's sentence.
 ExitMessage exit_message_of(const sim::TraceFinding& finding) {
     constexpr std::size_t longest = 160;
-    std::string_view text = finding.sentence;
+    std::string_view text = finding.message.empty() ? finding.sentence : finding.message;
     text = text.substr(0, text.find('\n'));
-    for (const char* start : {"at ", finding.name == "exit" ? "'" : "n"})
-        if (const std::size_t colon = text.find(": ");
-            text.starts_with(start) && colon != std::string_view::npos)
-            text.remove_prefix(colon + 2);
     if (text.ends_with(':')) text.remove_suffix(1);
     return {std::string(utf8_prefix(text, longest))};
 }
