@@ -31,11 +31,11 @@ class TappedConsensus final : public raft::Consensus {
         : real_(std::move(real)), self_(self), tap_(tap) {}
 
     void start(LocalTime now, const raft::DiskImage& disk, raft::Effects& effects) override {
-        tap_.tell(CallPart::Kind::call, self_, "starts");
+        tap_.tell({CallPart::Kind::call, self_, 0, {}, "starts", {}});
         real_->start(now, disk, effects);
     }
     void step(LocalTime now, const raft::Input& input, raft::Effects& effects) override {
-        tap_.tell(CallPart::Kind::call, self_, input_words(input));
+        tap_.tell({CallPart::Kind::call, self_, 0, {}, input_words(input), {}});
         real_->step(now, input, effects);
     }
     raft::Committed committed(raft::Index index) const override { return real_->committed(index); }
@@ -64,8 +64,7 @@ CallTap::CallTap(RunOptions& options, Listener listener)
       // The events go on to the sink that the run would have had without this tap.
       next_(options.recording == nullptr ? collector_ : *options.recording) {
     options.recording = this;
-    const auto guest_tap = std::make_shared<GuestTap>(
-        [this](const CallPart& part) { tell(part.kind, part.node, part.text, part.words); });
+    const auto guest_tap = std::make_shared<GuestTap>([this](const CallPart& part) { tell(part); });
     options.consensus = [this, guest_tap, create = options.consensus](
                             const raft::Settings& settings) -> std::unique_ptr<raft::Consensus> {
         std::unique_ptr<raft::Consensus> server = create(settings);
@@ -77,11 +76,13 @@ CallTap::CallTap(RunOptions& options, Listener listener)
     };
 }
 
-void CallTap::tell(CallPart::Kind kind, NodeId node, std::string text, std::string words) const {
+void CallTap::tell(CallPart part) const {
     // Skips calls made before any event. They belong to an untraced trial run, which run() makes
     // first if `raft audit` is on.
     if (last_ == 0) return;
-    listener_({kind, node, last_, activity().now, std::move(text), std::move(words)});
+    part.after = last_;
+    part.time = activity().now;
+    listener_(part);
 }
 
 void CallTap::on_record(const sim::Record& record, std::string_view text) {

@@ -20,12 +20,24 @@ struct CallPart {
         remark,   // a line that the server logs
     };
 
+    // The parts that the list of calls, or the comparison with a base, treats specially.
+    enum class Topic : std::uint8_t {
+        other,
+        tick,
+        traffic,  // a message that leaves or arrives, or a write or sync that succeeds
+        status,
+        stall,
+        crash,
+        file_error,
+    };
+
     Kind kind{};
     NodeId node;
     sim::Seq after = 0;  // the number of the last trace event before this item
     Time time;
     std::string text;   // empty if the event `after` already describes the call
     std::string words;  // the library's own description of a message
+    Topic topic{};
 };
 
 class CallTap final : public sim::Sink {
@@ -41,7 +53,7 @@ class CallTap final : public sim::Sink {
     CallTap(const CallTap&) = delete;
 
     // Passes a call or an action to the listener, with the current event and time.
-    void tell(CallPart::Kind kind, NodeId node, std::string text, std::string words = {}) const;
+    void tell(CallPart part) const;
 
     void on_record(const sim::Record& record, std::string_view text) override;
     void on_details(sim::Details details) override { next_.on_details(details); }

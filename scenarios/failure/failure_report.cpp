@@ -177,7 +177,7 @@ class ReportText {
         std::string row;
         for (auto part = run_.calls.rbegin();
              part != run_.calls.rend() && part->kind != CallPart::Kind::call; ++part)
-            if (part->kind == CallPart::Kind::change && part->text.ends_with(failed_call_ending))
+            if (part->topic == CallPart::Topic::file_error)
                 row = fmt::format(
                     "last call: {} tried to {}   <== failed\n", name_of(part->node),
                     printable(part->text.substr(0, part->text.rfind(failed_call_ending))));

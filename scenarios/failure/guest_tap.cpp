@@ -16,6 +16,20 @@ namespace whitewater::scenarios {
 namespace {
 
 using raft::guest::complete;
+using Topic = CallPart::Topic;
+
+Topic topic_of_input(const ww_event& event) {
+    if (event.kind == WW_TICK) return Topic::tick;
+    const bool has_synced = event.kind == WW_FILE_SYNCED && event.peer == 0;
+    const bool is_message = event.kind == WW_MESSAGE || event.kind == WW_STREAM_WRITE;
+    return has_synced || is_message ? Topic::traffic : Topic::other;
+}
+
+Topic topic_of_file_call(const ww_file_change& change) {
+    if (change.error != 0) return Topic::file_error;
+    const bool is_sync = change.kind == WW_SYNC || change.kind == WW_SYNC_DATA;
+    return is_sync || change.kind == WW_WRITE ? Topic::traffic : Topic::other;
+}
 
 // Returns a key that finds a sent message again at its delivery. A receiver gets only the sender
 // and the bytes, so the key hashes those and the receiver.
@@ -49,25 +63,27 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
         SentMessage message;
         if (event.kind == WW_MESSAGE || event.kind == WW_STREAM_WRITE)
             message = tap_.sent_[key_of_message(event.peer, server_.value, event.data)];
-        tell(CallPart::Kind::call, event_words(event) + message.text, message.words);
+        tell(CallPart::Kind::call, event_words(event) + message.text, topic_of_input(event),
+             message.words);
     }
 
     void note_status(const ww_status& status) override {
         std::string words = status_words(status, first_members_);
         if (words == status_) return;
         status_ = std::move(words);
-        tell(CallPart::Kind::change, "status: " + status_);
+        tell(CallPart::Kind::change, "status: " + status_, Topic::status);
     }
 
   private:
     static Watcher& watcher_behind(ww_harness* harness) { return *static_cast<Watcher*>(harness); }
 
-    static void tell_change(ww_harness* harness, std::string text) {
-        watcher_behind(harness).tell(CallPart::Kind::change, std::move(text));
+    static void tell_change(ww_harness* harness, std::string text, Topic topic = {}) {
+        watcher_behind(harness).tell(CallPart::Kind::change, std::move(text), topic);
     }
 
-    void tell(CallPart::Kind kind, std::string text, std::string words = {}) const {
-        tap_.listener_({kind, server_, 0, {}, std::move(text), std::move(words)});
+    void tell(CallPart::Kind kind, std::string text, Topic topic = {},
+              std::string words = {}) const {
+        tap_.listener_({kind, server_, 0, {}, std::move(text), std::move(words), topic});
     }
 
     void note_message(const ww_message& message) {
@@ -77,7 +93,7 @@ class GuestTap::Watcher final : public raft::guest::CallWatcher {
         if (message.after_save != 0)
             receiver += fmt::format(" once save {} is on disk", message.after_save);
         tell(CallPart::Kind::message, fmt::format("send to {}: {}", receiver, sent.text),
-             sent.words);
+             Topic::traffic, sent.words);
     }
 
     void watch_raft();
@@ -137,14 +153,15 @@ void GuestTap::Watcher::watch_process() {
         tell_change(harness, fmt::format("fail: {}", or_empty(reason)));
     };
     crashed = [](ww_harness* harness, const ww_crash* crash) {
-        tell_change(harness, crash_words(complete(*crash)));
+        tell_change(harness, crash_words(complete(*crash)), Topic::crash);
     };
     log = [](ww_harness* harness, const char* line) {
         watcher_behind(harness).tell(CallPart::Kind::remark, or_empty(line));
     };
     leave = [](ww_harness* harness) { tell_change(harness, "leave the cluster"); };
     stall = [](ww_harness* harness, std::uint64_t duration_us, const char* place) {
-        tell_change(harness, fmt::format("stall for {}us: {}", duration_us, or_empty(place)));
+        tell_change(harness, fmt::format("stall for {}us: {}", duration_us, or_empty(place)),
+                    Topic::stall);
     };
     // The result of the run has these two, and the trace has the first call of formed(). An
     // adapter may repeat that in every step.
@@ -159,7 +176,8 @@ void GuestTap::Watcher::watch_files() {
     change_file = [](ww_harness* harness, const ww_file_change* given) {
         const ww_file_change change = complete(*given);
         // `paths_` has the path that each file had when the server started.
-        tell_change(harness, file_words(change, watcher_behind(harness).paths_[change.file]));
+        tell_change(harness, file_words(change, watcher_behind(harness).paths_[change.file]),
+                    topic_of_file_call(change));
     };
     recovered = [](ww_harness* harness, const ww_save* given) {
         ww_save recovery = complete(*given);

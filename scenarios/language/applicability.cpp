@@ -70,12 +70,12 @@ std::optional<UnmetLine> obstacle_in(const Chaos& chaos, const Scenario& scenari
 
 }  // namespace
 
-std::string to_text(const UnmetLine& line) {
+std::string to_text(const UnmetLine& line, Remedy remedy) {
     std::string place;
     if (line.place.line != 0) place = fmt::format("line {}", line.place.line);
     if (!line.text.empty()) place += fmt::format("{}'{}'", place.empty() ? "" : ", ", line.text);
     if (!place.empty()) place += ": ";
-    return fmt::format("{}{}; {}", place, line.reason, line.instead);
+    return with_remedy(place + line.reason, line.instead, remedy);
 }
 
 std::optional<UnmetLine> first_obstacle(const Scenario& scenario,

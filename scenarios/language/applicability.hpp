@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/step_table.hpp"
 
 namespace whitewater::scenarios {
@@ -20,6 +21,11 @@ inline bool can_meet(const StepRow& row, const std::set<Feature>& lacking) {
     return !row.need || !lacking.contains(*row.need);
 }
 
+// Returns "`reason`; `instead`", or only the reason.
+inline std::string with_remedy(std::string reason, std::string_view instead, Remedy remedy) {
+    return remedy == Remedy::given ? reason.append("; ").append(instead) : reason;
+}
+
 // A line that the Raft can never meet.
 struct UnmetLine {
     Spot place;
@@ -31,7 +37,7 @@ struct UnmetLine {
 };
 
 // Returns "line 2, 'elect n1': this is a whole server, ...; write 'await leader ...'".
-std::string to_text(const UnmetLine& line);
+std::string to_text(const UnmetLine& line, Remedy remedy = Remedy::given);
 
 // Returns the first line without which the scenario would test something else, or nullopt. That is
 // no fault that may have no effect, and no line of a chaos block that has other lines to run.

@@ -26,4 +26,8 @@ std::optional<Feature> just_with(const Action& action);
 // Returns true if a line of the scenario's setup has this setting.
 bool writes(const Scenario& scenario, Setting setting);
 
+// Whether a message about something that a Raft lacks also says what to write instead. That would
+// mislead if the Raft is only the base, with which the user's change is compared.
+enum class Remedy { given, omitted };
+
 }  // namespace whitewater::scenarios

@@ -217,11 +217,11 @@ kv::ConsensusFactory GuestRaft::factory() {
     };
 }
 
-std::string GuestRaft::obstacle(const Scenario& scenario) const {
+std::string GuestRaft::obstacle(const Scenario& scenario, Remedy remedy) const {
     if (const GuestRaft& mixed = as_in(scenario); &mixed != this) {
-        if (const auto line = first_unknown_setting(scenario, *this)) return to_text(*line);
-        std::string reason = mixed.common_->problem_with_options(scenario);
-        if (reason.empty()) reason = mixed.obstacle(scenario);
+        if (const auto line = first_unknown_setting(scenario, *this)) return to_text(*line, remedy);
+        std::string reason = mixed.common_->problem_with_options(scenario, remedy);
+        if (reason.empty()) reason = mixed.obstacle(scenario, remedy);
         return reason.empty() ? "" : "with the old or the new version, " + reason;
     }
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
@@ -231,7 +231,7 @@ std::string GuestRaft::obstacle(const Scenario& scenario) const {
     if (line) line->reason = reason_for_lacking(*line->need, adapter_);
     if (!line) line = first_unknown_request(scenario, *this);
     if (!line) line = first_unknown_setting(scenario, *this);
-    return line ? to_text(*line) : "";
+    return line ? to_text(*line, remedy) : "";
 }
 
 std::set<Setting> GuestRaft::fixed_settings() const {

@@ -54,7 +54,7 @@ class GuestRaft {
     std::set<Feature> unsupported_features(const Setup& setup) const;
     // Returns why it can't run the scenario, with the line and what to write instead; empty if it
     // can. A setting alone is no obstacle.
-    std::string obstacle(const Scenario& scenario) const;
+    std::string obstacle(const Scenario& scenario, Remedy remedy = Remedy::given) const;
     // Returns the settings that it can't switch.
     std::set<Setting> fixed_settings() const;
     Duration min_election_timeout() const;

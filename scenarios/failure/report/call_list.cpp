@@ -10,7 +10,6 @@
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/failure/failure_report.hpp"
-#include "scenarios/failure/guest_words.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/words.hpp"
 #include "sim/base/lines.hpp"
@@ -47,15 +46,6 @@ bool is_own_action(const sim::Record& event) {
     using enum kv::TraceKind;
     if (event.kind < sim::Kind::first_program_kind) return event.kind == sim::Kind::send;
     return !has_kind(event, vote_sent) && !has_kind(event, ack_sent);
-}
-
-// Returns true for a send, write, or sync that succeeded. A whole server, such as etcd, makes
-// hundreds of them per second.
-bool is_routine(const CallPart& part) {
-    if (part.kind == CallPart::Kind::remark || part.text.ends_with(failed_call_ending))
-        return false;
-    return part.text.starts_with("send to ") || part.text.starts_with("write ") ||
-           part.text.starts_with("fsync ") || part.text.starts_with("fdatasync ");
 }
 
 // A call with its actions, or an event between calls.
@@ -164,14 +154,16 @@ class CallList {
         }
         // A part before its server's first call has no item to join.
         if (!latest_.contains(part.node)) return;
-        if (hides_log_ && is_routine(part)) return;
+        // An end-to-end test of etcd has hundreds of sends, writes, and syncs per second.
+        const bool is_action = part.kind != CallPart::Kind::call;
+        if (hides_log_ && is_action && part.topic == CallPart::Topic::traffic) return;
         CallItem& item = items_[latest_[part.node]];
         if (part.kind == CallPart::Kind::remark) {
             item.actions.push_back("log: " +
                                    line_of(text.substr(0, text.find_last_not_of('\n') + 1)));
             // Two logged lines that differ only in their numbers count as a repeat.
             text = without_digits(text);
-        } else if (part.kind != CallPart::Kind::call) {
+        } else if (is_action) {
             item.actions.push_back(line_of(text));
         }
         if (!part.words.empty() && !hides_log_)
@@ -187,10 +179,10 @@ class CallList {
         for (CallItem& item : items_) {
             if (item.call == 0) continue;
             if (item.changes) seen[item.node].clear();
-            const bool is_hidden_traffic = hides_log_ && (item.meaning.starts_with("receives ") ||
-                                                          item.meaning.ends_with(" has finished"));
-            const bool is_idle = item.actions.empty() &&
-                                 (item.meaning == "tick" || is_sync(item) || is_hidden_traffic);
+            const CallPart::Topic topic = run_.calls[item.call - 1].topic;
+            const bool is_hidden_traffic = hides_log_ && topic == CallPart::Topic::traffic;
+            const bool is_idle = item.actions.empty() && (topic == CallPart::Topic::tick ||
+                                                          is_sync(item) || is_hidden_traffic);
             if (is_idle || !seen[item.node].insert(item.meaning).second)
                 item.rank = CallItem::Rank::repeated;
         }

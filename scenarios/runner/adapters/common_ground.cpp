@@ -121,7 +121,7 @@ void CommonGround::share_options(const Adapter& new_version) {
 // The setup and `upgrade` may name an option that the old version lacks altogether, and it takes
 // effect with the upgrade. The choice of the store is an exception, because the new version must
 // open the old one's disk.
-std::string CommonGround::problem_with_options(const Scenario& scenario) const {
+std::string CommonGround::problem_with_options(const Scenario& scenario, Remedy remedy) const {
     const auto is_only_new = [this](const auto& option) {
         const bool is_store = raft_.files_option != nullptr && option.first == raft_.files_option;
         return !is_store && values_of_option(old_version_, option.first).empty();
@@ -133,7 +133,7 @@ std::string CommonGround::problem_with_options(const Scenario& scenario) const {
         if (request != nullptr && request->kind == Administration::Kind::upgrade)
             std::erase_if(request->settings.options, is_only_new);
     }
-    const std::vector<Diagnostic> mistakes = option_mistakes(&old_version_, for_old);
+    const std::vector<Diagnostic> mistakes = option_mistakes(&old_version_, for_old, remedy);
     return mistakes.empty() ? "" : mistakes.front().message;
 }
 

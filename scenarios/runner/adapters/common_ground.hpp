@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "raft/guest/adapter.hpp"
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -28,7 +29,7 @@ class CommonGround {
     // functions.
     const ww_raft& declared() const { return raft_; }
     // Returns the first option or operation of the scenario that the old version can't take, or "".
-    std::string problem_with_options(const Scenario& scenario) const;
+    std::string problem_with_options(const Scenario& scenario, Remedy remedy) const;
 
   private:
     const char* common_words(const std::vector<std::string>& first,

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "scenarios/language/applicability.hpp"
 #include "scenarios/language/step_queries.hpp"
 
 namespace whitewater::scenarios {
@@ -15,9 +16,17 @@ using raft::guest::Option;
 
 namespace {
 
+// Returns the mistake with the valid choices, or says that there are none.
+std::string with_choices(const std::string& mistake, const std::vector<std::string>& known,
+                         Remedy remedy) {
+    if (known.empty()) return mistake + ", and no other";
+    return with_remedy(mistake, fmt::format("known: {}", fmt::join(known, " ")), remedy);
+}
+
 // Returns an error for each step or chaos clause that names an operation which the adapter doesn't
 // declare. `adapter` is null for our own Raft, which has none.
-std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenario& scenario) {
+std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenario& scenario,
+                                           Remedy remedy) {
     std::vector<Diagnostic> mistakes;
     const auto known = adapter == nullptr ? std::vector<std::string>() : adapter->operations();
     // `request` is an Administration or a ChaosRequest, or null for any other action. Only `do`
@@ -26,12 +35,10 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
         if (request == nullptr || request->operation.empty() ||
             std::count(known.begin(), known.end(), request->operation) > 0)
             return;
-        mistakes.push_back(diagnostic_at(
-            scenario, spot,
-            fmt::format("{} has no operation '{}'{}{}",
-                        adapter == nullptr ? "Whitewater's own Raft" : adapter->name(),
-                        request->operation,
-                        known.empty() ? ", and no other" : "; known: ", fmt::join(known, " "))));
+        const std::string mistake = fmt::format(
+            "{} has no operation '{}'",
+            adapter == nullptr ? "Whitewater's own Raft" : adapter->name(), request->operation);
+        mistakes.push_back(diagnostic_at(scenario, spot, with_choices(mistake, known, remedy)));
     };
     for (const Step& step : scenario.steps) {
         check(std::get_if<Administration>(&step.action), step.at);
@@ -44,8 +51,8 @@ std::vector<Diagnostic> operation_mistakes(const Adapter* adapter, const Scenari
 
 // Returns why a server can't restart with this value of an option, or "" if it can.
 std::string mistake_at_restart(const Adapter* adapter, const std::string& name,
-                               const std::string& value) {
-    std::string mistake = option_mistake(adapter, name, value);
+                               const std::string& value, Remedy remedy) {
+    std::string mistake = option_mistake(adapter, name, value, remedy);
     if (!mistake.empty()) return mistake;
     const ww_raft& raft = adapter->functions();
     for (const char* option : {raft.files_option, raft.rot_option, raft.save_errors_option})
@@ -61,7 +68,7 @@ std::string mistake_at_restart(const Adapter* adapter, const std::string& name,
 // Returns why the adapter has no such option or value, with the valid choices, or "" if it has.
 // `adapter` is null for our own Raft.
 std::string option_mistake(const Adapter* adapter, const std::string& name,
-                           const std::string& value) {
+                           const std::string& value, Remedy remedy) {
     if (adapter == nullptr)
         return fmt::format("Whitewater's own Raft has no option '{}'; name the Raft that has it",
                            name);
@@ -70,19 +77,17 @@ std::string option_mistake(const Adapter* adapter, const std::string& name,
         names.push_back(option.name);
         if (option.name != name) continue;
         if (std::count(option.values.begin(), option.values.end(), value) > 0) return {};
-        return fmt::format("the option '{}' has no value '{}'; known: {}", name, value,
-                           fmt::join(option.values, " "));
+        return with_choices(fmt::format("the option '{}' has no value '{}'", name, value),
+                            option.values, remedy);
     }
-    if (names.empty())
-        return fmt::format("{} has no option '{}', and no other", adapter->name(), name);
-    return fmt::format("{} has no option '{}'; known: {}", adapter->name(), name,
-                       fmt::join(names, " "));
+    return with_choices(fmt::format("{} has no option '{}'", adapter->name(), name), names, remedy);
 }
 
-std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& scenario) {
-    std::vector<Diagnostic> mistakes = operation_mistakes(adapter, scenario);
+std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& scenario,
+                                        Remedy remedy) {
+    std::vector<Diagnostic> mistakes = operation_mistakes(adapter, scenario, remedy);
     for (const auto& [name, value] : scenario.setup.options) {
-        const std::string mistake = option_mistake(adapter, name, value);
+        const std::string mistake = option_mistake(adapter, name, value, remedy);
         if (mistake.empty()) continue;
         Spot spot;  // stays at line 0 if a program set the option
         for (const SetupLine& line : scenario.source.setup)
@@ -93,7 +98,7 @@ std::vector<Diagnostic> option_mistakes(const Adapter* adapter, const Scenario& 
         const ServerSettings* settings = new_settings_in(step);
         if (settings == nullptr) continue;
         for (const auto& [name, value] : settings->options) {
-            const std::string mistake = mistake_at_restart(adapter, name, value);
+            const std::string mistake = mistake_at_restart(adapter, name, value, remedy);
             if (!mistake.empty()) mistakes.push_back(diagnostic_at(scenario, step.at, mistake));
         }
     }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "raft/guest/adapter.hpp"
+#include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -14,11 +15,11 @@ namespace whitewater::scenarios {
 
 // Returns why the option can't have this value, and lists the valid choices; empty if it can.
 std::string option_mistake(const raft::guest::Adapter* adapter, const std::string& name,
-                           const std::string& value);
+                           const std::string& value, Remedy remedy = Remedy::given);
 // Returns an error for each option, value, or `do` operation of the scenario that the adapter
 // lacks.
 std::vector<Diagnostic> option_mistakes(const raft::guest::Adapter* adapter,
-                                        const Scenario& scenario);
+                                        const Scenario& scenario, Remedy remedy = Remedy::given);
 
 // Returns the values of each option by its name, for a swarm.
 std::map<std::string, std::vector<std::string>> option_choices(const raft::guest::Adapter& adapter);

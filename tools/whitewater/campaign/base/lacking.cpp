@@ -26,10 +26,10 @@ void drop_unknown_operations(const GuestRaft& raft, scenarios::Chaos& chaos) {
 }  // namespace
 
 std::string why_cannot_run(const GuestRaft& raft, const Scenario& scenario) {
-    std::string reason = raft.obstacle(scenario);
-    const std::vector<Diagnostic> mistakes = option_mistakes(&raft.adapter(), scenario);
-    if (reason.empty() && !mistakes.empty()) reason = mistakes.front().message;
-    return reason.substr(0, reason.find(';'));  // the rest says what to write instead
+    constexpr auto remedy = scenarios::Remedy::omitted;
+    const std::string reason = raft.obstacle(scenario, remedy);
+    const std::vector<Diagnostic> mistakes = option_mistakes(&raft.adapter(), scenario, remedy);
+    return reason.empty() && !mistakes.empty() ? mistakes.front().message : reason;
 }
 
 void drop_unknown_options(const GuestRaft& raft, Scenario& scenario) {

@@ -34,11 +34,12 @@ ww_status status_of(const raft::guest::Adapter& adapter, void* server, CallWatch
 
 void add_to_answer(const CallPart& part, VersionAnswer& answer) {
     if (part.kind == CallPart::Kind::call) return;
+    answer.has_crashed |= part.topic == CallPart::Topic::crash;
     if (part.kind == CallPart::Kind::remark)
         answer.log.push_back(part.text);
-    else if (part.text.starts_with("status: "))
+    else if (part.topic == CallPart::Topic::status)
         answer.status = part.text;
-    else if (!part.text.starts_with("stall "))  // the kit injects stalls, not the Raft
+    else if (part.topic != CallPart::Topic::stall)  // the kit injects stalls, not the Raft
         answer.actions.push_back(part.text);
 }
 
@@ -49,9 +50,7 @@ std::exception_ptr call_catching_crash(const std::function<void()>& call, Versio
         call();
         return nullptr;
     } catch (const raft::ConsensusFailure& failure) {
-        const auto is_crash = [](const std::string& action) { return action.starts_with("crash"); };
-        if (std::none_of(answer.actions.begin(), answer.actions.end(), is_crash))
-            answer.actions.push_back("crash: " + failure.sentence);
+        if (!answer.has_crashed) answer.actions.push_back("crash: " + failure.sentence);
         return std::current_exception();
     }
 }

@@ -18,6 +18,7 @@ struct VersionAnswer {
     std::vector<std::string> actions;
     std::string status;  // the server's new status; empty if it hasn't changed
     std::vector<std::string> log;
+    bool has_crashed = false;  // one of the actions reports a crash
 
     bool is_empty() const { return actions.empty() && status.empty(); }
 };

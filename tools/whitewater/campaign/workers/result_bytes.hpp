@@ -47,7 +47,7 @@ inline auto fields_of(scenarios::FailedRun& failed) {
 }
 
 inline auto fields_of(scenarios::CallPart& part) {
-    return std::tie(part.kind, part.node, part.after, part.time, part.text, part.words);
+    return std::tie(part.kind, part.node, part.after, part.time, part.text, part.words, part.topic);
 }
 
 inline auto fields_of(scenarios::Trial& trial) {
