@@ -39,7 +39,6 @@ Seq Recorder::record(Record&& record, Details details, std::string_view words) {
         fingerprint_ =
             mix(mix(fingerprint_ + static_cast<std::uint8_t>(detail.key)) ^ detail.value);
     if (sink_ == nullptr) return last_;
-    used_labels_.emplace(record.kind, record.label);
     pass_on(record, words);
     annotate(details);
     return last_;
@@ -50,7 +49,7 @@ void Recorder::trim(Schema& schema, const std::vector<std::string>& lists) const
         return !used_keys_[static_cast<std::size_t>(row.key)];
     });
     if (used_labels_.lower_bound({Kind::file_call, 0}) ==
-        used_labels_.lower_bound({Kind::file_lost, 0})) {
+        used_labels_.lower_bound({Kind::file_damaged, 0})) {
         std::erase_if(schema.kinds, [](const Schema::KindRow& row) { return row.label == "call"; });
         std::erase_if(schema.labels, [](const Schema::LabelList& list) {
             return list.name == "call" || list.name == "fate";

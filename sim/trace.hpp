@@ -151,8 +151,7 @@ class Recorder {
 
     // Removes the details that no event had from the schema, and the words of `lists` that no
     // label used, and all about own files if the run had none. Otherwise they would be a third of a
-    // short trace. REQUIRES: only events that were recorded with details have labels of these
-    // lists.
+    // short trace.
     void trim(Schema& schema, const std::vector<std::string>& lists) const;
 
     Seq last() const { return last_; }
@@ -164,6 +163,7 @@ class Recorder {
     void fold(const Record& record, std::string_view text);
     void pass_on(const Record& record, std::string_view text) {
         without_text_ = text.empty() ? record.node : nobody;
+        used_labels_.insert({record.kind, record.label});
         sink_->on_record(record, text);
     }
 
