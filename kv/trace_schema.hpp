@@ -123,7 +123,9 @@ enum class TraceDetail : std::uint8_t {
     prev_term,
     last_term,  // of the entry at the event's index
     commit,
-    next_index,  // of a rejection: where the follower's log ends or its conflicting term begins
+    // A rejection's hint: where the follower's log ends or its conflicting term begins. For another
+    // Raft, these two are `prev_index` and `prev_term` of ww_message.
+    next_index,
     conflict_term,
     offset,          // of a snapshot's chunk
     end,             // of the chunk or, in a reply, of what the follower has

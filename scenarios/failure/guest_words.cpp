@@ -10,6 +10,7 @@
 #include <span>
 
 #include "kv/command.hpp"
+#include "kv/explanation/claims/phrases.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
@@ -112,13 +113,12 @@ const char* stream_word(std::uint32_t action) {
 std::string reply_words(const ww_message& message) {
     const bool is_vote = message.kind == WW_REQUEST_VOTE_REPLY || message.kind == WW_PRE_VOTE_REPLY;
     if (is_vote) return message.accepted == WW_ACCEPTED ? ", granted" : ", refused";
-    if (message.accepted == WW_ACCEPTED)
-        return fmt::format(", accepted up to entry {}", message.index);
-    std::string text = ", rejected";
-    if (message.index != 0) text += fmt::format(" with index {}", message.index);
-    if (message.prev_index != 0)
-        text += ", conflict at " + entry_text(message.prev_index, message.prev_term);
-    return text;
+    if (message.accepted != WW_ACCEPTED)
+        return ", rejected" +
+               kv::rejection_phrase(message.index, message.prev_index, {message.prev_term});
+    // The reply to etcd's heartbeat acknowledges no entry, nor does KRaft's request for a chunk.
+    return message.index == 0 ? ", accepted"
+                              : fmt::format(", accepted up to entry {}", message.index);
 }
 
 // Returns "promote n4, remove n1" for the data of WW_CHANGE_STEP.

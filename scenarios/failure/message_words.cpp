@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "kv/observe/fetch.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/event_formatter.hpp"
@@ -54,18 +55,17 @@ std::string answer_words(const sim::Record& sent, sim::Details details, const si
     };
     const bool has_reason = details.find(TraceDetail::reason).has_value();
     std::string text = word(TraceDetail::outcome);
+    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
+    const auto term = details.find(TraceDetail::conflict_term);
+    // Only our own Raft gives a reason for a rejection.
+    constexpr auto rejected = static_cast<std::uint64_t>(kv::MessageOutcome::rejected);
+    if (!has_reason && details.find(TraceDetail::outcome) == rejected)
+        return text + kv::rejection_phrase(sent.a, next, {term.value_or(0)});
     // Only a reply between servers shows its index. A reply to a client has an operation.
     if (sent.op == OperationId{} && sent.a != 0)
         text += fmt::format(" {} {}", has_reason ? "at" : "up to", sent.a);
     if (has_reason) text += ", " + word(TraceDetail::reason);
-    const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
-    const auto term = details.find(TraceDetail::conflict_term);
-    // The hint of a rejection has two meanings. Our Raft, the only one that gives a reason, names
-    // the first entry of the conflicting term. etcd names the last.
-    if (!has_reason && next != 0)
-        text += fmt::format(" (hint: go on at {}{})", next,
-                            term ? fmt::format(", term {}", *term) : "");
-    else if (term)
+    if (term)
         text += fmt::format(" (it has term {} from {} on)", raft::Term{*term}, next);
     else if (next != 0)
         text += fmt::format(" (it ends at {})", next - 1);

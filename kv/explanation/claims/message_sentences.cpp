@@ -72,6 +72,10 @@ std::string answer_in(const Record& sent, sim::Details details) {
         return is_ack && sent.a != 0 ? fmt::format("accepted the log up to entry {}", sent.a)
                                      : "said yes";
     const std::uint64_t next = details.find(TraceDetail::next_index).value_or(0);
+    const Term term{details.find(TraceDetail::conflict_term).value_or(0)};
+    // Only our own Raft gives a reason for a rejection.
+    if (is_ack && !details.find(TraceDetail::reason))
+        return "was a rejection" + rejection_phrase(sent.a, next, term);
     return fmt::format("{}{}{}", is_ack ? "was a rejection" : "said no",
                        reason_of_refusal(details.find(TraceDetail::reason).value_or(0)),
                        next == 0 ? "" : fmt::format(", with the hint to go on at entry {}", next));

@@ -67,4 +67,16 @@ std::string share_of(NodeSet nodes, const raft::Configuration& members) {
                        raft::majority_of(voters));
 }
 
+std::string rejection_phrase(std::uint64_t index, std::uint64_t prev_index, raft::Term prev_term) {
+    if (index == 0 && prev_index == 0) return {};
+    const std::string term = prev_term == raft::Term{} ? "" : fmt::format(", term {}", prev_term);
+    // One number alone may be anything. For openraft, it is the rejected index. For hashicorp/raft,
+    // it is the request's last entry, and for our examples, a hint.
+    if (index == 0 || prev_index == 0)
+        return fmt::format(" (it names entry {}{})", std::max(index, prev_index), term);
+    // libraft's hint is the end of the follower's log, even if an earlier entry conflicts.
+    const char* hint = index > prev_index ? "it ends at" : "hint: go on at";
+    return fmt::format(" at {} ({} {}{})", prev_index, hint, index, term);
+}
+
 }  // namespace whitewater::kv

@@ -39,6 +39,10 @@ std::string plural(std::string_view noun, std::uint64_t count);
 // Returns "(1 of 3 servers; a majority is 2)".
 std::string share_of(NodeSet nodes, const raft::Configuration& members);
 
+// Describes the numbers in another Raft's rejection of an append, after a space: " at 4 (hint: go
+// on at 1, term 1)". The arguments are the fields of ww_message, and 0 if they weren't reported.
+std::string rejection_phrase(std::uint64_t index, std::uint64_t prev_index, raft::Term prev_term);
+
 // Only for programs written against earlier versions, whose checkers wrote "2^1" for entry 2 of
 // term 1. These return the sentence with such names spelled out, and whether it names the entry.
 std::string with_entry_names(std::string_view sentence);

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"fmt"
 
 	"github.com/hashicorp/raft"
 
@@ -104,13 +105,18 @@ func describeReply(request, response any) ww.Message {
 	switch r := response.(type) {
 	case *raft.AppendEntriesResponse:
 		index, _ := lastEntryOf(request.(*raft.AppendEntriesRequest))
-		return ww.Message{Kind: ww.AppendEntriesReply, Answer: ww.AcceptedIf(r.Success),
+		reply := ww.Message{Kind: ww.AppendEntriesReply, Answer: ww.AcceptedIf(r.Success),
 			Term: r.Term, Index: index}
+		if !r.Success {
+			reply.Text = fmt.Sprintf("Success: false, LastLog: %d", r.LastLog)
+		}
+		return reply
 	case *raft.RequestVoteResponse:
 		return ww.Message{Kind: ww.RequestVoteReply, Answer: ww.AcceptedIf(r.Granted), Term: r.Term}
 	case *raft.InstallSnapshotResponse:
 		return ww.Message{Kind: ww.InstallSnapshotReply, Answer: ww.AcceptedIf(r.Success),
-			Term: r.Term, Index: request.(*raft.InstallSnapshotRequest).LastLogIndex}
+			Term: r.Term, Index: request.(*raft.InstallSnapshotRequest).LastLogIndex,
+			Text: fmt.Sprintf("Success: %t", r.Success)} // a trace doesn't show this Answer
 	case *raft.TimeoutNowResponse:
 		return ww.Message{Kind: ww.PlainMessage}
 	}

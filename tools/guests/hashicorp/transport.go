@@ -87,7 +87,7 @@ func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
 	}
 	data := append(encodeRequest(place{}, request), state...)
 	return t.call(to, ww.Message{Kind: ww.InstallSnapshot, Data: data,
-		Term: request.Term, Index: request.LastLogIndex}, reply)
+		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}, reply)
 }
 
 func (t *transport) call(to raft.ServerID, request ww.Message, reply any) error {
