@@ -4,6 +4,9 @@
 // "await leaders = 1 within 5s" by two idioms. Most drafts are nonsense, which the parser rejects.
 #include "scenarios/language/hints/correction.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -59,6 +62,24 @@ std::optional<std::size_t> rejected_word(const std::string& line, FileSection se
            lexed.tokens[index + 1].at.column <= cursor.mistake().at.column)
         ++index;
     return index;
+}
+
+// Returns one `await` for each operation of a race, such as "await a -> ok and b -> failed or a ->
+// failed and b -> ok within 1s". Each line allows all outcomes that its operation has there.
+// Returns no lines for other phrases, such as "await a -> ok or b -> ok".
+std::vector<std::string> awaits_for_race(const LineWords& phrase) {
+    std::map<std::string, std::set<std::string, std::greater<>>> outcomes;  // "ok" before "failed"
+    for (std::size_t i = 2; i + 1 < phrase.size(); ++i)
+        if (phrase[i] == "->") outcomes[phrase[i - 1]].insert(phrase[i + 1]);
+    const std::string limit =
+        line_of({std::find(phrase.begin(), phrase.end(), "within"), phrase.end()});
+    std::vector<std::string> lines;
+    for (const auto& [name, allowed] : outcomes) {
+        if (allowed.size() < 2) return {};
+        lines.push_back(fmt::format("await {} -> {} {}", name, fmt::join(allowed, " or "),
+                                    limit.empty() ? "within 5s" : limit));
+    }
+    return lines;
 }
 
 class CorrectionSearch {
@@ -138,6 +159,8 @@ class CorrectionSearch {
             for (const Rewording& rewording : pattern.reword(phrase, scope_))
                 enqueue_change(draft, rewording.lines,
                                1 + rewording.dropped_words * cost_of_dropped_word);
+        if (const auto awaits = awaits_for_race(phrase); !awaits.empty())
+            enqueue_change(draft, awaits, 1);
         // A chaos clause may only lack its timing.
         if (section_ == FileSection::chaos)
             enqueue_change(draft, {line_of(phrase) + " every 1s..2s for 500ms"}, 1);

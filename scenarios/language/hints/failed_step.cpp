@@ -20,6 +20,17 @@ bool only_starts_something(const Step& step) {
            std::holds_alternative<Administration>(step.action);
 }
 
+// Returns true for a condition such as `term of leader = before`, which limits a number that never
+// falls. If that number is too high, waiting can't help.
+bool limits_growing_number(const Condition& condition) {
+    using enum Comparison;
+    Comparison comparison = greater;
+    if (const auto* term = std::get_if<TermIs>(&condition.test)) comparison = term->comparison;
+    if (const auto* sent = std::get_if<MessageCount>(&condition.test))
+        comparison = sent->comparison;
+    return comparison == equal || comparison == less || comparison == less_or_equal;
+}
+
 }  // namespace
 
 std::vector<std::string> hints_for_failed_step(const Scenario& scenario, int line) {
@@ -28,7 +39,7 @@ std::vector<std::string> hints_for_failed_step(const Scenario& scenario, int lin
     const auto* expect = std::get_if<Expect>(&step->action);
     const bool follows_wait =
         step != scenario.steps.begin() && std::holds_alternative<Wait>(std::prev(step)->action);
-    if (expect == nullptr || follows_wait) return {};
+    if (expect == nullptr || follows_wait || limits_growing_number(expect->condition)) return {};
     return {"'expect' checks at once. If you meant to wait for this, write:",
             "  " + print(Await{expect->condition, std::nullopt, seconds(5)})};
 }

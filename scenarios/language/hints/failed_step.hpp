@@ -8,7 +8,8 @@
 
 namespace whitewater::scenarios {
 
-// Suggests `await` if the line is an `expect` that doesn't follow a `wait`.
+// Suggests `await` if the line is an `expect` that doesn't follow a `wait`, and whose condition
+// may still come true.
 std::vector<std::string> hints_for_failed_step(const Scenario& scenario, int line);
 
 // Suggests a `wait` if the line is a fault on links, and the next step doesn't wait for anything.

@@ -40,7 +40,7 @@ struct Conditions {
 };
 
 // Describes the state of every node on one line, so that people see why a run is stuck:
-// "n1 leader in term 3 (log 7, committed 7, applied 7); n2 down". kv/explanation parses this text.
+// "n1 leader in term 3 (log 7, committed 7, applied 7); n2 down". summary_opening() cuts it off.
 std::string describe(const kv::Cluster& cluster);
 
 }  // namespace whitewater::scenarios

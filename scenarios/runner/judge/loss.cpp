@@ -17,6 +17,17 @@ bool is_stated_by_gist(const Finding& finding, const kv::Explanation& explanatio
     return finding.name == explanation.check && finding.event == explanation.cause;
 }
 
+// Returns where the servers' states begin in a finding's sentence, or npos. In "had not elected a
+// leader: n1 down; n2 follower in term 2", that is at the colon. "'elect n1' failed: n1 can't win"
+// has none. Saved findings have only their sentence, so no field can tell.
+std::size_t start_of_states(std::string_view sentence) {
+    std::size_t start = sentence.find(": n1 down");
+    for (int role = 0; role <= static_cast<int>(raft::Role::learner); ++role)
+        start = std::min(start, sentence.find(fmt::format(": n1 {} in term ",
+                                                          name_of(static_cast<raft::Role>(role)))));
+    return start;
+}
+
 }  // namespace
 
 std::string cut_at_word(const std::string& text, std::size_t room) {
@@ -26,19 +37,15 @@ std::string cut_at_word(const std::string& text, std::size_t room) {
            "...";
 }
 
-std::size_t start_of_states(std::string_view stall) {
-    return stall.rfind(": n1 ");
-}
-
 // Returns a finding's sentence, shortened for the terminal's summary. It cuts at the end of a
-// clause within two lines or else three, and only as a last resort within a clause. A stall loses
-// its list of the servers' states.
+// clause within two lines or else three, and only as a last resort within a clause. It drops the
+// list of the servers' states, because a cut after n1 would seem to blame that server.
 std::string summary_opening(const Finding& finding) {
     constexpr std::size_t line_width = 71;  // columns, beside the labels of the terminal's summary
     // A wrong answer quotes keys and values, whose punctuation is no place to cut.
     if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line_width);
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
-    if (finding.verdict == Verdict::liveness) text = text.substr(0, start_of_states(text));
+    text = text.substr(0, start_of_states(text));
     for (const std::size_t room : {2 * line_width, 3 * line_width}) {
         if (text.size() <= room) return text;
         for (const char* joint : {". ", "; ", ", and nothing "})

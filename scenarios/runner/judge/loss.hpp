@@ -12,10 +12,6 @@ namespace whitewater::scenarios {
 // Returns at most `room` bytes, and ends after a word if there is one near the end.
 std::string cut_at_word(const std::string& text, std::size_t room);
 
-// Returns where the servers' states begin in the sentence of a stall, or npos. In "had not elected
-// a leader: n1 down; n2 follower", that is at the colon.
-std::size_t start_of_states(std::string_view stall);
-
 // Returns the start of the finding's sentence: two lines of a summary if it has a break there, or
 // else three.
 std::string summary_opening(const Finding& finding);
