@@ -217,8 +217,10 @@ void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& comman
     event.node = node;
     event.term = entry.term.value;
     event.a = entry.index.value;
+    const linearizability::History& history = operations_.history();
     safety_.findings().add(raft::Check::exactly_once,
-                           executed_again(command.client, *again, event));
+                           executed_again(command.client, *again, event,
+                                          &history.operations()[history.index_of(command.op)]));
     report_new_violations();
 }
 

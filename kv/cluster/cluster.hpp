@@ -129,6 +129,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     // Gives up all operations in progress, so their outcomes stay unknown, and discards queued
     // ones.
     void abandon_operations();
+    // Marks all later operations as those that Whitewater adds in the liveness phase.
+    void begin_final_operations() { operations_.begin_final_operations(); }
     // Adds one client for the liveness phase and returns its ordinal. Call it at most once.
     std::uint32_t add_probe_client();
 

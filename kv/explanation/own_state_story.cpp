@@ -82,7 +82,9 @@ class OwnStateStory {
             return Topic::fault;
         if (of_kind(requested, forced)(event)) return Topic::request;
         if (trace_.is_election(event.seq)) return Topic::election;
-        if (has_kind(event, result) && !trace_.request(event.op).starts_with("get "))
+        const Call* call = has_kind(event, result) ? trace_.call(event.op) : nullptr;
+        if (call != nullptr &&
+            OperationKind{trace_.event(call->invoke).label} != OperationKind::get)
             return Topic::write;
         if (!involved_.contains(event.node)) return std::nullopt;
         if (has_kind(event, snapshot_loaded)) return Topic::snapshot;
@@ -130,8 +132,8 @@ class OwnStateStory {
                                span_text(Duration{static_cast<std::int64_t>(event.a)}),
                                place_of(event.seq));
         if (has_kind(event, TraceKind::result) && ResultWord{event.label} == ResultWord::timeout)
-            return fmt::format("{} never learned the outcome of \"{}\".", node,
-                               shortened(trace_.request(event.op)));
+            return fmt::format("{} never learned the outcome of {}.", node,
+                               quoted_request(trace_.request(event.op)));
         const std::string plain = words_of(Claim{trace_.claim_about(event.seq)});
         if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
             return plain + " The servers promised that it never happened.";
@@ -163,8 +165,8 @@ class OwnStateStory {
             if (event.kind == Kind::boot) break;
             const auto age = static_cast<std::uint64_t>((crash.time - event.time).us);
             if (age == 0 && event.kind == Kind::send && is_client(event.peer))
-                return fmt::format(" It had just answered {}'s \"{}\".", name_of(event.peer),
-                                   shortened(trace_.request(event.op)));
+                return fmt::format(" It had just answered {}.",
+                                   operation_text(event.peer, trace_.request(event.op)));
             if (has_kind(event, TraceKind::stalled) && age < event.a) stalls[event.a - age] = seq;
         }
         return stalls.empty() ? ""

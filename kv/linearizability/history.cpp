@@ -5,6 +5,7 @@
 
 #include <utility>
 
+#include "kv/linearizability/final_operations.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
@@ -65,6 +66,10 @@ std::string describe(const Operation& operation) {
     const std::string client = client_name(operation.client);
     const std::string key = printable(request.key);
     const std::string argument = describe(Value(request.argument));
+    // A write names its value, because the rest of a sentence may quote that.
+    if (operation.is_final)
+        return fmt::format("{}{} by {}", final_label(request),
+                           request.kind == Kind::get ? "" : " of " + argument, client);
     switch (request.kind) {
         case Kind::get:
             return fmt::format("{}'s get of {}", client, key);
@@ -101,6 +106,7 @@ std::size_t History::invoke(OperationId id, NodeId client, const RequestView& re
         first < size() ? operations_[first].request.key : texts_->keep(request.key);
     operation.call_position = next_position_++;
     operation.call_time = now;
+    operation.is_final = are_final_;
     const std::size_t index = operations_.size();
     if (has_counted_ids_ && id.value != index + 1) stop_counting_ids();
     if (!has_counted_ids_) {

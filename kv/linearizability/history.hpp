@@ -125,6 +125,7 @@ struct Operation {
     RequestView request;                        // likewise
     Time call_time;                             // the times are only displayed
     Time return_time = Time::never();
+    bool is_final = false;  // Whitewater has added it at the end of a run
 };
 
 // Returns the name of a client, such as "c2" for client(2).
@@ -165,6 +166,9 @@ class History {
     //
     // REQUIRES: `id` is open.
     void abandon(OperationId id, Time now = {});
+
+    // Marks all later operations as those that Whitewater adds at the end of a run.
+    void begin_final_operations() { are_final_ = true; }
 
     const Value& initial() const { return initial_; }
 
@@ -240,6 +244,7 @@ class History {
     std::size_t open_count_ = 0;
     std::size_t answered_count_ = 0;
     Position next_position_ = 0;
+    bool are_final_ = false;
 };
 
 }  // namespace whitewater::linearizability

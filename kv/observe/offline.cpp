@@ -123,6 +123,7 @@ class OfflineJudge {
             up_.erase(event.node);
             return safety_.crashed(event.node);
         }
+        if (step_kind(event) == StepKind::closing) judgement_.history.begin_final_operations();
         if (has_kind(event, TraceKind::invoke)) add_call(event, trace_.text_of(event.seq));
         if (has_kind(event, TraceKind::proposed)) operation_in_[entry_of(event)] = event.op;
         if (has_kind(event, TraceKind::result)) add_result(event, trace_.text_of(event.seq));
@@ -173,8 +174,11 @@ class OfflineJudge {
         if (executed_.insert(held->second).second) return;
         const auto call = ordinals_.find(held->second);
         if (call == ordinals_.end()) return;
-        safety_.findings().add(raft::Check::exactly_once,
-                               executed_again(call->second.first, call->second.second, event));
+        const linearizability::History& history = judgement_.history;
+        safety_.findings().add(
+            raft::Check::exactly_once,
+            executed_again(call->second.first, call->second.second, event,
+                           &history.operations()[history.index_of(call->first)]));
     }
 
     // Older traces lack the details of these two.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/linearizability/final_operations.hpp"
 #include "raft/judge/traits.hpp"
 
 namespace whitewater::kv {
@@ -18,11 +19,17 @@ std::uint32_t small(std::uint64_t number) {
 
 }  // namespace
 
-raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event) {
+raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event,
+                               const linearizability::Operation* operation) {
+    const std::string subject =
+        operation != nullptr && operation->is_final
+            ? fmt::format("{} by {}", linearizability::final_label(operation->request),
+                          name_of(client))
+            : fmt::format("operation {} of {}", ordinal, name_of(client));
     raft::Violation violation = raft::violation_of(
         raft::Check::exactly_once, "executed_again",
-        fmt::format("operation {} of {} was executed again at index {}: a retry took effect twice",
-                    ordinal, name_of(client), event.a));
+        fmt::format("{} was executed again at index {}: a retry took effect twice", subject,
+                    event.a));
     violation.at = event.time;
     violation.event = event.seq;
     violation.involved = {event.node};

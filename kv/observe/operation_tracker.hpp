@@ -20,8 +20,9 @@
 namespace whitewater::kv {
 
 // Returns the violation that a client's operation, its `ordinal`-th, was executed a second time.
-// `event` applies the entry that repeated it.
-raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event);
+// `event` applies the entry that repeated it. Without `operation`, it counts as a user's write.
+raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::Record& event,
+                               const linearizability::Operation* operation = nullptr);
 
 // The place in a history at which a forced cluster begins.
 struct NewBeginning {
@@ -63,6 +64,7 @@ class OperationTracker {
     void begin_again(NodeId reader, Time kept_until);
     const std::vector<NewBeginning>& beginnings() const { return beginnings_; }
 
+    void begin_final_operations() { history_.begin_final_operations(); }
     const linearizability::History& history() const { return history_; }
 
     // Returns the operations in the order in which they took effect. Reads without a log entry come

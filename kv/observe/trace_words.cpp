@@ -1,8 +1,10 @@
 // Writes and parses operations, with quotes where needed.
 #include "kv/observe/trace_words.hpp"
-#include "sim/base/printable.hpp"
 
 #include <vector>
+
+#include "kv/linearizability/final_operations.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::kv {
 
@@ -119,6 +121,25 @@ std::optional<Response> response_of(ResultWord word, std::string_view text) {
             break;
     }
     return std::nullopt;
+}
+
+std::string shown_request(const sim::Trace& trace, sim::Seq invoke, sim::Seq liveness_phase) {
+    const std::string_view text = trace.text_of(invoke);
+    const std::optional<Request> added =
+        invoke > liveness_phase ? parse_request(text) : std::nullopt;
+    return added ? linearizability::final_label(*added) : std::string(text);
+}
+
+bool is_final_label(std::string_view shown) {
+    return shown.starts_with(linearizability::final_label_start);
+}
+
+std::optional<std::string> final_write_of(std::string_view value) {
+    constexpr std::string_view stem = linearizability::final_key;
+    const std::size_t dot = value.find('.');
+    if (!value.starts_with(stem) || dot == std::string_view::npos) return std::nullopt;
+    return linearizability::final_label(Request::put("", std::string(value))) + " by c" +
+           printable(value.substr(stem.size(), dot - stem.size()));
 }
 
 NodeSet nodes_in(std::string_view text) {

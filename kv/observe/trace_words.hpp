@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "kv/client.hpp"
+#include "sim/trace.hpp"
 
 namespace whitewater::kv {
 
@@ -33,6 +34,14 @@ void append_words(const Request& request, std::string& to);
 std::string word_of(std::string_view text);
 // The inverse of words_of(). Returns nullopt if the text isn't an operation.
 std::optional<Request> parse_request(std::string_view words);
+
+// Returns the words for the request of an `invoke` event that people should see. That is its text
+// or, after the event `liveness_phase`, a label such as "Whitewater's final write".
+std::string shown_request(const sim::Trace& trace, sim::Seq invoke, sim::Seq liveness_phase);
+// Returns true if shown_request() has returned a label, and not a request as a user writes it.
+bool is_final_label(std::string_view shown);
+// Returns "Whitewater's final write #2 by c1" for the value "closing1.2"; otherwise nullopt.
+std::optional<std::string> final_write_of(std::string_view value);
 
 // Returns the servers whose names are words of the text.
 NodeSet nodes_in(std::string_view text);

@@ -27,8 +27,6 @@ using sim::WordList;
 
 namespace {
 
-constexpr std::string_view test_read = "test read";
-
 // Formats small negative numbers with a sign, and hashes in hexadecimal.
 std::string number_text(std::uint64_t value) {
     std::string text;
@@ -41,24 +39,6 @@ std::string with_underscores(std::string_view name) {
     std::string text(name);
     std::replace(text.begin(), text.end(), ' ', '_');
     return text;
-}
-
-// The clients of the liveness phase write "closing1.2" to the key "closing". These names can't
-// change, because they are part of every fingerprint. Returns "c1's test write 2", or nullopt.
-std::optional<std::string> test_write_named(std::string_view value) {
-    constexpr std::string_view stem = "closing";
-    const std::size_t dot = value.find('.');
-    if (!value.starts_with(stem) || dot == std::string_view::npos) return std::nullopt;
-    return printable(fmt::format("c{}'s test write {}",
-                                 value.substr(stem.size(), dot - stem.size()),
-                                 value.substr(dot + 1)));
-}
-
-// Returns the words for an operation that began in the liveness phase.
-std::string in_liveness_phase(std::string_view request) {
-    if (request == "get closing") return std::string(test_read);
-    if (!request.starts_with("put closing closing")) return printable(request);
-    return "test write " + printable(request.substr(request.rfind('.') + 1));
 }
 
 }  // namespace
@@ -206,7 +186,8 @@ EventFormatter::Value EventFormatter::value(std::string_view placeholder,
     }
     if (placeholder == "call") return {kv::file_call_noun(record)};
     if (placeholder == "synced") return {printable(trace_.text_of(record.cause))};
-    if (placeholder == "op") return operation(record, Naming::with_client);
+    if (placeholder == "op") return operation(record, Naming::with_other_client);
+    if (placeholder == "whose_op") return operation(record, Naming::with_client);
     if (placeholder == "message")
         return {(is_unknown_message(record) ? "message" : value("label", record).text) +
                 content(record)};
@@ -261,19 +242,19 @@ EventFormatter::Value EventFormatter::operation(const Record& record, Naming nam
     if (record.op == OperationId{}) return {"-", true};
     const EventContext::Request* const asked = context_.request_of(record.op);
     if (asked == nullptr) return {"an operation", false};
-    const std::string_view request = trace_.text_of(asked->seq);
     const std::string words =
-        asked->seq > context_.liveness_phase() ? in_liveness_phase(request) : printable(request);
-    const NodeId client = asked->client;
-    const bool names_client = naming == Naming::with_client && client != record.node;
-    return {names_client ? fmt::format("{}'s {}", name_of(client), words) : words, false};
+        printable(kv::shown_request(trace_, asked->seq, context_.liveness_phase()));
+    const std::string client = name_of(asked->client);
+    const bool is_at_client = naming == Naming::with_other_client && asked->client == record.node;
+    if (naming == Naming::words_only || is_at_client) return {words};
+    return {kv::is_final_label(words) ? words + " by " + client : client + "'s " + words};
 }
 
 // Returns the value that a read has returned, for display. An empty value is shown as "".
 std::string EventFormatter::value_read(const Record& record) const {
     const std::string_view text = trace_.text_of(record.seq);
-    if (const auto write = test_write_named(text);
-        write && operation(record, Naming::words_only).text == test_read)
+    if (const auto write = kv::final_write_of(text);
+        write && kv::is_final_label(operation(record, Naming::words_only).text))
         return "of " + *write;
     return printable(kv::word_of(text));
 }
@@ -347,7 +328,8 @@ std::string EventFormatter::by_schema(const Record& record) const {
     if (record.term != 0) text += fmt::format(" term {}", raft::Term{record.term});
     column(names.a, record.a);
     column(names.b, record.b);
-    if (record.op != OperationId{}) text += " about " + operation(record, Naming::with_client).text;
+    if (record.op != OperationId{})
+        text += " about " + operation(record, Naming::with_other_client).text;
     const std::string_view own = trace_.text_of(record.seq);
     return own.empty() ? text : text + ": " + printable(own);
 }

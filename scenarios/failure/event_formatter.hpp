@@ -78,7 +78,7 @@ class EventFormatter {
     const EventPhrase* phrase_of(const sim::Record& record) const;
     Value value(std::string_view placeholder, const sim::Record& record) const;
     Value sentence_value(std::string_view placeholder, const sim::Record& record) const;
-    enum class Naming : std::uint8_t { words_only, with_client };
+    enum class Naming : std::uint8_t { words_only, with_client, with_other_client };
     Value operation(const sim::Record& record, Naming naming) const;
     std::string value_read(const sim::Record& record) const;
     Value subject(std::string_view words, const sim::Record& record) const;

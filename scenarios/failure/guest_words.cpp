@@ -11,6 +11,7 @@
 
 #include "kv/command.hpp"
 #include "kv/explanation/claims/phrases.hpp"
+#include "kv/linearizability/final_operations.hpp"
 #include "kv/observe/trace_words.hpp"
 #include "raft/consensus.hpp"
 #include "raft/guest/adapter.hpp"
@@ -138,11 +139,17 @@ std::string field_text(const ww_bytes& field) {
     return std::string(as_text(raft::guest::view_of(field)));
 }
 
+// A call doesn't tell when its request began, so only the key marks Whitewater's own operations.
+std::string request_words(const kv::Request& request) {
+    return request.key == linearizability::final_key ? linearizability::final_label(request)
+                                                     : kv::words_of(request);
+}
+
 // Describes a request to a guest's own state machine. Bit n of its kind means kv::OperationKind n.
 std::string own_request_words(const ww_request& request) {
-    return kv::words_of(kv::Request{static_cast<kv::OperationKind>(std::countr_zero(request.kind)),
-                                    false, field_text(request.value), field_text(request.key),
-                                    field_text(request.expected)});
+    return request_words(kv::Request{static_cast<kv::OperationKind>(std::countr_zero(request.kind)),
+                                     false, field_text(request.value), field_text(request.key),
+                                     field_text(request.expected)});
 }
 
 }  // namespace
@@ -155,7 +162,7 @@ std::string command_words(const ww_bytes& command) {
                               std::string(decoded->key), std::string(decoded->expected)};
     return fmt::format(
         "{} by {}",
-        decoded->is_transaction ? "a transaction" : cut_to(kv::words_of(request), longest_request),
+        decoded->is_transaction ? "a transaction" : cut_to(request_words(request), longest_request),
         name_of(decoded->client));
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "kv/observe/offline.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 
@@ -26,6 +27,7 @@ void TraceIndex::add(const Record& each) {
     if (is(each.seq, TraceKind::recovered)) servers_.insert(each.node);
     if (is(each.seq, TraceKind::applied) && each.a == applied_.size() + 1)
         applied_.push_back(Term{each.term});
+    if (step_kind(each) == StepKind::closing) liveness_phase_ = each.seq;
     add_to_downtimes(each);
     if (is_election(each.seq)) elections_.push_back(each.seq);
     if (is(each.seq, TraceKind::invoke)) {
@@ -167,7 +169,7 @@ const Call* TraceIndex::call(OperationId op) const {
 
 std::string TraceIndex::request(OperationId op) const {
     const Call* known = call(op);
-    return known == nullptr ? std::string() : std::string(text(known->invoke));
+    return known == nullptr ? std::string() : shown_request(trace_, known->invoke, liveness_phase_);
 }
 
 OperationId TraceIndex::operation_in(EntryId entry) const {

@@ -140,6 +140,7 @@ class TraceIndex {
 
     const sim::Trace& trace_;
     NodeSet servers_;
+    sim::Seq liveness_phase_ = ~sim::Seq{0};  // its first event, if there is one
     std::vector<sim::Seq> elections_;
     std::vector<Call> calls_;
     std::map<OperationId, std::size_t> call_of_;

@@ -83,7 +83,7 @@ bool ClaimChecker::holds(const FateClaim& claim) const {
     const Record* call = event(claim.invoke);
     if (call == nullptr || !is(claim.invoke, TraceKind::invoke) || call->op != claim.op)
         return false;
-    if (call->node != claim.client || text_of(claim.invoke) != claim.request) return false;
+    if (call->node != claim.client || request_of(call->op) != claim.request) return false;
     const Record* proposal = event(claim.proposed);
     if (claim.proposed != 0) {
         const bool is_it = proposal != nullptr && is(claim.proposed, TraceKind::proposed) &&

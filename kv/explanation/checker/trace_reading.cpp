@@ -64,8 +64,12 @@ std::string ClaimChecker::text_of(Seq seq) const {
 
 std::string ClaimChecker::request_of(OperationId op) const {
     if (op == OperationId{}) return {};
-    for (const Record& each : trace_.records)
-        if (each.op == op && is(each.seq, TraceKind::invoke)) return text_of(each.seq);
+    Seq liveness_phase = ~Seq{0};
+    for (const Record& each : trace_.records) {
+        if (step_kind(each) == StepKind::closing) liveness_phase = each.seq;
+        if (each.op == op && is(each.seq, TraceKind::invoke))
+            return shown_request(trace_, each.seq, liveness_phase);
+    }
     return {};
 }
 

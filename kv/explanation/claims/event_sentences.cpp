@@ -48,8 +48,8 @@ constexpr std::pair<ResultWord, const char*> result_forms[] = {
     {ResultWord::failed, "{answer}: the value did not match."},
     {ResultWord::failed_seeing_none, "{answer}: nothing to match, because there is no such key."},
     {ResultWord::failed_seeing_value, "{answer}: the value did not match, it was {value}."},
-    {ResultWord::refused, "{node}'s {request} was refused."},
-    {ResultWord::timeout, "{node}'s {request} timed out, so {node} never learned its outcome."},
+    {ResultWord::refused, "{operation} was refused."},
+    {ResultWord::timeout, "{operation} timed out, so {node} never learned its outcome."},
 };
 
 constexpr std::pair<Effect, const char*> applied_forms[] = {
@@ -90,8 +90,7 @@ const char* form_of(const EventClaim& claim) {
     if (record.kind == sim::Kind::sync_failed)
         return "{node}'s save failed, because it could not sync its disk.";
     if (kind == TraceKind::result)
-        return form_in(result_forms, static_cast<ResultWord>(record.label),
-                       "{node}'s {request} ended.");
+        return form_in(result_forms, static_cast<ResultWord>(record.label), "{operation} ended.");
     if (kind == TraceKind::applied && claim.request.empty())
         return "{node} applied {entry}, which holds no command.";
     if (kind == TraceKind::applied)
@@ -118,14 +117,17 @@ std::string filled_in(const char* form, const EventClaim& claim) {
     const Record& record = claim.record;
     const std::string node = name_of(record.node);
     const std::string server = record.peer == nobody ? "a server" : name_of(record.peer);
-    const std::string request = '"' + shortened(claim.request) + '"';
+    const std::string request = quoted_request(claim.request);
+    const auto write = is_final_label(claim.request) ? final_write_of(claim.text) : std::nullopt;
+    const std::string value = write ? "the value of " + *write : '"' + shortened(claim.text) + '"';
     const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
     return fmt::format(
         fmt::runtime(form), fmt::arg("node", node), fmt::arg("server", server),
         fmt::arg("peer", record.peer == record.node ? "itself" : name_of(record.peer)),
         fmt::arg("request", request), fmt::arg("entry", entry), fmt::arg("seq", record.seq),
         fmt::arg("answer", node + " received " + server + "'s answer to " + request),
-        fmt::arg("text", claim.text), fmt::arg("value", '"' + shortened(claim.text) + '"'),
+        fmt::arg("text", claim.text), fmt::arg("value", value),
+        fmt::arg("operation", operation_text(record.node, claim.request)),
         fmt::arg("term", raft::Term{record.term}), fmt::arg("index", record.a),
         fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
 }
@@ -221,7 +223,7 @@ std::string sentence(const EventClaim& claim) {
     if (has_kind(record, TraceKind::leased)) return lease_sentence(record);
     if (step_kind(record) == StepKind::closing)
         return "After the last step, Whitewater returned the network to its setup, healed the "
-               "disks and the clocks, and let each client write and read.";
+               "disks and the clocks, and added a final write and read for each client.";
     if (has_kind(record, TraceKind::step))
         return fmt::format("Scenario step: {}.", shortened(claim.text));
     return filled_in(form_of(claim), claim);

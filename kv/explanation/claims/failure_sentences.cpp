@@ -52,8 +52,8 @@ std::string sentence(const UnnoticedClaim& claim) {
                                   others, plural("write", others));
     return fmt::format(
         "All answers were still linearizable when the run ended{}. But {} "
-        "had acknowledged {}'s \"{}\", and no {} had that write at the end.{}",
-        after, name_of(claim.server), name_of(claim.client), shortened(claim.request),
+        "had acknowledged {}, and no {} had that write at the end.{}",
+        after, name_of(claim.server), operation_text(claim.client, claim.request),
         claim.is_certain ? "server" : "running server", more);
 }
 

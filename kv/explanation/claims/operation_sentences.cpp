@@ -3,24 +3,17 @@
 
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/sentences.hpp"
+#include "kv/observe/trace_words.hpp"
 
 namespace whitewater::kv {
 
-namespace {
-
-// "c1's "put x 1""
-std::string operation_text(NodeId client, std::string_view request) {
-    return fmt::format("{}'s \"{}\"", name_of(client), shortened(request));
-}
-
-}  // namespace
-
 std::string sentence(const PrecedesClaim& claim) {
     const std::string later =
-        fmt::format("{} called \"{}\"", name_of(claim.later_client), shortened(claim.later));
-    const std::string earlier = claim.earlier_client == claim.later_client
-                                    ? fmt::format("its \"{}\"", shortened(claim.earlier))
-                                    : operation_text(claim.earlier_client, claim.earlier);
+        fmt::format("{} called {}", name_of(claim.later_client), quoted_request(claim.later));
+    const std::string earlier =
+        claim.earlier_client == claim.later_client && !is_final_label(claim.earlier)
+            ? "its " + quoted_request(claim.earlier)
+            : operation_text(claim.earlier_client, claim.earlier);
     if (claim.between.us == 0)
         return fmt::format("{} at the instant when {} returned, but after it.", later, earlier);
     return fmt::format("{} {} after {} had returned.", later, span_text(claim.between), earlier);
@@ -55,8 +48,8 @@ std::string sentence(const RetryClaim& claim) {
     const std::string client = name_of(claim.client);
     const std::string server = name_of(claim.server);
     std::string text =
-        fmt::format("{} sent \"{}\" again, to {}, because {} had not answered for {}.", client,
-                    shortened(claim.request),
+        fmt::format("{} sent {} again, to {}, because {} had not answered for {}.", client,
+                    quoted_request(claim.request),
                     claim.next == claim.server ? "the same server" : name_of(claim.next), server,
                     span_text(claim.waited));
     if (claim.lost != 0) text += fmt::format(" {}'s answer had been lost.", server);

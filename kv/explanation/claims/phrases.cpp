@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/observe/trace_words.hpp"
 #include "raft/configuration.hpp"
 #include "sim/base/utf8.hpp"
 
@@ -14,6 +15,15 @@ std::string shortened(std::string_view text) {
     constexpr std::size_t longest = 60;
     if (text.size() <= longest) return std::string(text);
     return fmt::format("{}...{}", utf8_prefix(text, longest / 2), utf8_suffix(text, longest / 3));
+}
+
+std::string quoted_request(std::string_view request) {
+    return is_final_label(request) ? shortened(request) : '"' + shortened(request) + '"';
+}
+
+std::string operation_text(NodeId client, std::string_view request) {
+    if (is_final_label(request)) return shortened(request) + " by " + name_of(client);
+    return name_of(client) + "'s " + quoted_request(request);
 }
 
 std::string name(raft::EntryId entry) {

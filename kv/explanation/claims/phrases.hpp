@@ -18,6 +18,11 @@ namespace whitewater::kv {
 // Returns what a client wrote, without its middle if it is long. Doesn't cut UTF-8 characters.
 std::string shortened(std::string_view text);
 
+// Returns a request in quotes, such as "put x 1", but Whitewater's final write without them.
+std::string quoted_request(std::string_view request);
+// Returns `c1's "put x 1"`, or "Whitewater's final write by c1".
+std::string operation_text(NodeId client, std::string_view request);
+
 // Returns "entry 2 (term 1)".
 std::string name(raft::EntryId entry);
 

@@ -9,6 +9,7 @@
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/claims/requests.hpp"
 #include "kv/observe/fetch.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {
@@ -57,7 +58,7 @@ std::string field_of(const CitedEvent& cited, std::string_view field) {
     if (field == "term") return raft::term_text({event.term});
     if (field == "time") return to_text(event.time);
     if (field == "text") return '"' + cited.event.text + '"';
-    if (field == "request") return '"' + shortened(cited.event.request) + '"';
+    if (field == "request") return quoted_request(cited.event.request);
     CHECK(field == "message");
     return message_phrase(cited);
 }
@@ -167,7 +168,9 @@ std::string message_phrase(const CitedEvent& message) {
     if (kind <= pre_vote_reply) return vote_phrase(event, details);
     if (kind == append_entries) return append_phrase(event.a, details);
     if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
-    if (kind == request) return fmt::format("the request \"{}\"", shortened(message.event.request));
+    if (kind == request)
+        return (is_final_label(message.event.request) ? "" : "the request ") +
+               quoted_request(message.event.request);
     // A fetch has the kind append_entries_reply, so it must be recognized before the real replies.
     if (const auto term = last_term_of_fetch(event, details))
         return event.a == 0

@@ -18,6 +18,7 @@ void EventContext::follow(const sim::Trace& trace) {
             follow_log(record);
         }
         if (kv::step_kind(record) == kv::StepKind::elect) last_elect_ = record.seq;
+        if (kv::step_kind(record) == kv::StepKind::closing) liveness_phase_ = record.seq;
         // In the event of a fault, `a` is the fault's number.
         if (record.kind == sim::Kind::fault_on && last_elect_ != 0 && record.cause == last_elect_)
             elect_faults_.insert(record.a);
@@ -25,13 +26,9 @@ void EventContext::follow(const sim::Trace& trace) {
         // and the first one of an operation describes its request.
         if (texts_followed_ == trace.texts.size() || trace.texts[texts_followed_].seq > record.seq)
             continue;
-        const std::string_view text = trace.texts[texts_followed_++].text;
+        ++texts_followed_;
         if (record.op != OperationId{})
             requests_.try_emplace(record.op, Request{record.seq, record.node});
-        // `a` is the step's line in the scenario, and the step that begins the liveness phase has
-        // none.
-        if (has_kind(record, kv::TraceKind::step) && record.a == 0 && text == "closing")
-            liveness_phase_ = record.seq;
     }
 }
 

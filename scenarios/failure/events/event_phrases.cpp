@@ -100,7 +100,7 @@ constexpr std::array phrases = {
                 "{node} calls {op}[ on {peer}]"},
     EventPhrase{"result", Importance::standard,
                 "{node} hears[ from {peer}]: {op} -> {label}[ {value}][ at {entry}]",
-                "{node}'s {op} ends with: {label}[ {value}][, from {peer}]"},
+                "{whose_op} ends with: {label}[ {value}][, from {peer}]"},
     EventPhrase{"read_served", Importance::standard, "{node} serves {op} at {a}",
                 "{node} serves {op} from its store, which has applied entry {a}"},
     EventPhrase{"step", Importance::milestone, "step: {step}[ (line {a})]", "{step}"},

@@ -26,7 +26,8 @@ struct EventPhrase {
     std::string_view words;
     // A full sentence for places with more room; empty if `words` is a sentence already. It may
     // also use {content} (of a message), {held} (the operation in the entry), {removed} (the first
-    // truncated entry), {offset} (of a clock), {label_meaning}, and {b_meaning}.
+    // truncated entry), {offset} (of a clock), {whose_op} (always with its client),
+    // {label_meaning}, and {b_meaning}.
     std::string_view sentence{};
 };
 

@@ -8,6 +8,7 @@
 #include "kv/observe/membership.hpp"
 #include "kv/observe/offline.hpp"
 #include "kv/observe/server_view.hpp"
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/events/event_context.hpp"
 #include "scenarios/failure/markdown.hpp"
@@ -101,7 +102,9 @@ class LogTable {
         if (has_kind(event, snapshot_taken) || has_kind(event, snapshot_loaded))
             snapshots_[event.node] = event.a;
         if (has_kind(event, unreported)) unreported_.insert(raft::Evidence{event.label});
-        if (has_kind(event, invoke)) requests_[event.op] = trace_.text_of(event.seq);
+        if (kv::step_kind(event) == kv::StepKind::closing) liveness_phase_ = event.seq;
+        if (has_kind(event, invoke))
+            requests_[event.op] = kv::shown_request(trace_, event.seq, liveness_phase_);
         if (has_kind(event, proposed))
             commands_.emplace(raft::EntryId{{event.term}, {event.a}}, requests_[event.op]);
     }
@@ -171,11 +174,12 @@ class LogTable {
 
     const sim::Trace& trace_;
     const raft::TermNotation notation_{kv::traits_in(trace_)};
+    sim::Seq liveness_phase_ = ~sim::Seq{0};  // its first event, once that has come
     kv::ServerViews views_;
     NodeSet servers_;  // that have started
     std::set<raft::Evidence> unreported_;
     std::map<NodeId, std::uint64_t> snapshots_;  // the last index of each server's latest one
-    std::map<OperationId, std::string_view> requests_;
+    std::map<OperationId, std::string> requests_;
     std::multimap<raft::EntryId, std::string_view> commands_;
 };
 

@@ -222,6 +222,7 @@ void LivenessPhase::prepare(const Setup& setup) {
     // "closing" is the phase's old name. It is part of the fingerprint of almost every run.
     world.set_cause(cluster_.emitter().emit_step("closing", 0, kv::StepKind::closing));
     cluster_.abandon_operations();
+    cluster_.begin_final_operations();
     world.heal_everything();
     const NodeSet core = setup.liveness == LivenessScope::core ? choose_core() : cluster_.servers();
     const sim::LostDisks& lost = world.lost_disks();
