@@ -7,6 +7,7 @@
 
 #include "kv/linearizability/final_operations.hpp"
 #include "raft/judge/traits.hpp"
+#include "raft/safety/logged_read.hpp"
 
 namespace whitewater::kv {
 
@@ -26,10 +27,16 @@ raft::Violation executed_again(NodeId client, std::uint64_t ordinal, const sim::
             ? fmt::format("{} by {}", linearizability::final_label(operation->request),
                           name_of(client))
             : fmt::format("operation {} of {}", ordinal, name_of(client));
+    // A get that runs twice changes no data. It still fails the run, because it shows that the
+    // client's session is lost or ignored, so a write would run twice, too.
+    const bool is_read = operation != nullptr && operation->request.kind == OperationKind::get;
+    const std::string effect =
+        is_read ? fmt::format("the retry of a {} wasn't recognized", raft::logged_read)
+                : "a retry took effect twice";
     raft::Violation violation = raft::violation_of(
         raft::Check::exactly_once, "executed_again",
-        fmt::format("{} was executed again at index {}: a retry took effect twice", subject,
-                    event.a));
+        fmt::format("{} was executed again at index {}: {}", subject, event.a, effect));
+    violation.is_about_read = is_read;
     violation.at = event.time;
     violation.event = event.seq;
     violation.involved = {event.node};

@@ -17,6 +17,7 @@ constexpr CommonName common_name_rows[] = {
     {"lost data", "linearizability.no_order",
      "a read missed a write even after the cluster had recovered"},
     {"duplicate write", "exactly_once", "a retried command took effect twice"},
+    {"duplicate read", "exactly_once", "a retried read was executed twice"},
     {"two leaders", "election_safety.two_leaders", "two servers were leader in the same term"},
     {"reused term", "election_safety.elected_twice", "a server became leader of one term twice"},
     {"lost commit", "leader_completeness", "a leader lacks an entry that was committed"},
@@ -56,7 +57,8 @@ constexpr CommonName common_name_rows[] = {
      "a server counted a vote or an acknowledgment that it never got"},
     {"early commit", "commits_own_term_only leader_commits_first",
      "a server committed an entry that a later leader can still overwrite"},
-    {"malformed log", "contiguous_log impossible_log", "a log has a structure that Raft doesn't allow"},
+    {"malformed log", "contiguous_log impossible_log",
+     "a log has a structure that Raft doesn't allow"},
     {"unsafe truncation", "removes_only_conflicts keeps_committed",
      "a server removed entries that others may rely on"},
     {"forgotten state", "durable_state_recovered monotonic_term keeps_saved_vote",
@@ -110,6 +112,7 @@ std::string common_name(const Finding& finding) {
     const std::string check = finding.id.substr(0, finding.id.find_first_of(".:"));
     // The lost entry held only a read, so no write was lost.
     if (check == "durability" && finding.subcase == Subcase::logged_read) return "lost commit";
+    if (check == "exactly_once" && finding.subcase == Subcase::logged_read) return "duplicate read";
     const CommonName* row = common_name_for(finding.id);
     if (row == nullptr) row = common_name_for(check);
     // The only voter may lead one term twice. That is harmless, so don't name it like two leaders.

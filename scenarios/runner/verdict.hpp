@@ -42,7 +42,7 @@ constexpr int exit_code(Verdict verdict) {
 // Tells findings apart that have the same ID, but that people know under different names.
 enum class Subcase : std::uint8_t {
     plain,
-    logged_read,     // the lost or endangered entry holds a read, so no data is at stake
+    logged_read,     // the lost, endangered, or repeated entry is a read, so no data is at stake
     stale_read,      // the wrong answer is a value that was outdated before the read began
     lost_data,       // the same, after the cluster had recovered
     broken_promise,  // the library keeps running, but has violated its own interface

@@ -21,7 +21,7 @@ Subcase subcase_in_sentence(const Finding& finding) {
     if (finding.id.starts_with("failure.") && says(broken_promise_prefix))
         return Subcase::broken_promise;
     const bool is_about_entry =
-        starts_with_any(finding.id, {"durability", "acknowledged_before_durable"});
+        starts_with_any(finding.id, {"durability", "acknowledged_before_durable", "exactly_once"});
     return is_about_entry && says(raft::logged_read) ? Subcase::logged_read : Subcase::plain;
 }
 
@@ -40,6 +40,7 @@ Subcase stored_subcase(const Finding& finding, std::string_view name) {
 std::string_view headline_of(raft::Check check, Subcase subcase) {
     if (subcase != Subcase::logged_read) return check_row(check).title;
     if (check == raft::Check::durability) return "The entry of an answered read is lost";
+    if (check == raft::Check::exactly_once) return "A read is executed twice";
     return "A read is answered before its entry is safe";
 }
 

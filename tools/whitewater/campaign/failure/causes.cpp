@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 
@@ -34,6 +35,17 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
         return ingredients;
     }
     return std::nullopt;
+}
+
+// Returns the finding that names a cause. Its example may repeat only a get, while the shrunk run
+// repeats a put. The summary explains the shrunk run, so its title must be "duplicate write".
+scenarios::Finding finding_for_title(const FoundCause& found) {
+    const scenarios::Finding& original = found.example->finding;
+    if (original.subcase != scenarios::Subcase::logged_read) return original;
+    if (const auto trace = load_trace(found.folder.file(failure_files::shrunk_trace)))
+        for (const scenarios::Finding& shrunk : scenarios::findings_of(trace.value()))
+            if (shrunk.id == original.id && shrunk.subcase != original.subcase) return shrunk;
+    return original;
 }
 
 }  // namespace
@@ -94,7 +106,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
     std::vector<ListedFailure> entries;
     for (const FoundCause& found : causes) {
         const RunId run = found.example->run;
-        ListedFailure entry{.finding = found.example->finding,
+        ListedFailure entry{.finding = finding_for_title(found),
                             .runs = count_of(found.runs),
                             .first_run = summary.run_name(run),
                             .command = found.example->command,
