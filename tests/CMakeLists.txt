@@ -254,6 +254,9 @@ whitewater_script(inputs/real_etcd inputs TIER ci
   COMMAND ${tests}/tools/inputs/real_etcd.py ${properties} RESOURCE_LOCK ports)
 
 # All commands treat advice and known findings alike.
+whitewater_script(wording tools COMMAND ${tests}/tools/wording/check ${whitewater} Facts Hints)
+whitewater_script(wording/etcd libraries/etcd TIER ci
+  COMMAND ${tests}/tools/wording/check ${whitewater} Etcd)
 whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
 whitewater_script(first_contact tools COMMAND ${tests}/tools/verdicts/first_contact ${whitewater})
 

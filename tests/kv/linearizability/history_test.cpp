@@ -83,5 +83,19 @@ TEST(History, ShortensLongValuesInTheMiddle) {
     EXPECT_EQ(text, "\"aaaaaaaaaaaaaaaaaaaaaaaa...zzzzzzzzzzzzzzzzzzzzzzzz\" (1000 bytes)");
 }
 
+TEST(History, LabelsOnlyTheOperationsThatWhitewaterAdds) {
+    History history;
+    history.invoke({1}, client(1), Request::get("closing"));
+    history.begin_final_operations();
+    history.invoke({2}, client(1), Request::put("closing", "closing1.2"));
+    history.invoke({3}, client(2), Request::get("closing"));
+    history.invoke({4}, client(2), Request::get("x"));
+    const std::vector<Operation>& operations = history.operations();
+    EXPECT_EQ(describe(operations[0]), "c1's get of closing");
+    EXPECT_EQ(describe(operations[1]), "Whitewater's final write #2 of \"closing1.2\" by c1");
+    EXPECT_EQ(describe(operations[2]), "Whitewater's final read by c2");
+    EXPECT_EQ(describe(operations[3]), "Whitewater's final read of x by c2");
+}
+
 }  // namespace
 }  // namespace whitewater::linearizability::history_test

@@ -51,9 +51,10 @@ TEST_F(MessageContent, TellsARejectionFromAnAcknowledgement) {
 TEST_F(MessageContent, HasNoInternals) {
     record("nodes 3\nelect n1\n");
     const std::string out = result_of(show_command, {temporary_file("trace"), "--all"}).out;
-    for (const char* part : {"step: the liveness phase begins\n", "c1 asks: test write 1\n",
-                             "test read -> value of c1's test write 1 at entry ",
-                             "n2 has persisted term 1, vote for n1, log up to 0\n"})
+    for (const char* part :
+         {"step: the liveness phase begins\n", "c1 asks: Whitewater's final write\n",
+          "final read -> value of Whitewater's final write by c1 at entry ",
+          "n2 has persisted term 1, vote for n1, log up to 0\n"})
         EXPECT_NE(out.find(part), std::string::npos) << part << out;
     for (const char* part : {"closing", "token", "^", "0x"})
         EXPECT_EQ(out.find(part), std::string::npos) << part;
@@ -71,6 +72,24 @@ TEST(MessageWords, NameNoLastEntryIfAGuestsHeartbeatHasNone) {
     const sim::Schema schema = kv::trace_schema();
     EXPECT_EQ(scenarios::message_words({}, details.view(), sim::Names(schema)),
               " after entry 5 (term 2), commit 4");
+}
+
+// Returns the words for another Raft's rejection with these fields of ww_message.
+std::string rejection(std::uint64_t index, std::uint64_t prev_index, std::uint64_t prev_term) {
+    sim::DetailList details;
+    details.add(kv::TraceDetail::outcome, kv::MessageOutcome::rejected);
+    if (prev_index != 0) details.add(kv::TraceDetail::next_index, prev_index);
+    if (prev_term != 0) details.add(kv::TraceDetail::conflict_term, prev_term);
+    const sim::Schema schema = kv::trace_schema();
+    return scenarios::message_words({.a = index}, details.view(), sim::Names(schema));
+}
+
+TEST(MessageWords, ClaimOnlyWhatALibrarysRejectionSays) {
+    EXPECT_EQ(rejection(1, 4, 2), ": rejected at 4 (hint: go on at 1, term 2)");  // etcd, raft-rs
+    EXPECT_EQ(rejection(7, 4, 0), ": rejected at 4 (it ends at 7)");              // libraft
+    EXPECT_EQ(rejection(0, 4, 0), ": rejected (it names entry 4)");               // openraft
+    EXPECT_EQ(rejection(6, 0, 0), ": rejected (it names entry 6)");               // hashicorp/raft
+    EXPECT_EQ(rejection(0, 0, 0), ": rejected");                                  // MicroRaft
 }
 
 TEST_F(MessageContent, IsInEveryExport) {
