@@ -80,7 +80,7 @@ test('no event shows a token or the name of the final write', async () => {
   const run = new Run(await readTrace(new Uint8Array(converted('power_cut'))));
   const all = Array.from({ length: run.last }, (_, i) => eventText(run, i + 1)).join('\n');
   assert.doesNotMatch(all, /token|closing|\d\^\d/);
-  assert.match(all, /has persisted term \d.*calls test write/s);
+  assert.match(all, /has persisted term \d.*calls Whitewater's final write/s);
 });
 
 test('the reason for a lost message doesn’t depend on the event’s sentence', async () => {

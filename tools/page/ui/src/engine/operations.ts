@@ -18,7 +18,7 @@ export class Operation {
 
   // Returns the request, such as "put x 1".
   get words(): string {
-    return this.isFinal ? `the final ${this.verb === 'get' ? 'read' : 'write'}` : this.request;
+    return this.isFinal ? `Whitewater's final ${this.verb === 'get' ? 'read' : 'write'}` : this.request;
   }
   private get request(): string {
     return bytesToText(this.texts.get(this.invoke));

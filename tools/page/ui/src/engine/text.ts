@@ -27,7 +27,7 @@ export function printable(text: string): string {
 // empty one is visible. The values that the liveness phase writes get a name.
 export function quotedWord(text: string): string {
   const [, client, attempt] = /^closing(\d+)\.(\d+)$/.exec(text) ?? [];
-  if (client) return `final value ${client}${attempt === '1' ? '' : ` (attempt ${attempt})`}`;
+  if (client) return `c${client}'s final write${attempt === '1' ? '' : ` #${attempt}`}`;
   return printable(/^[^ "\\]+$/.test(text) ? text : `"${text.replace(/["\\]/g, '\\$&')}"`);
 }
 
