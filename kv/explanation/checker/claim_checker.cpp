@@ -156,8 +156,9 @@ bool ClaimChecker::holds(const UnconfirmedLeaderClaim& claim) const {
            !members.is_met_by(heard | NodeSet::of(claim.node));
 }
 
-bool ClaimChecker::holds(const ViolationClaim& claim) {
-    const raft::Findings& findings = judgement().findings;
+namespace {
+
+bool is_among(const ViolationClaim& claim, const raft::Findings& findings) {
     const auto is_it = [&](const raft::Violation& found) {
         return found.event == claim.seq && found.property == claim.check &&
                found.sentence == claim.sentence &&
@@ -172,6 +173,14 @@ bool ClaimChecker::holds(const ViolationClaim& claim) {
             break;
     }
     return std::any_of(findings.all().begin(), findings.all().end(), is_it);
+}
+
+}  // namespace
+
+// explain() tells only the violations that the failure depends on, but a program may also give
+// ExplanationBuilder all of them.
+bool ClaimChecker::holds(const ViolationClaim& claim) {
+    return is_among(claim, judgement().findings) || is_among(claim, judge_offline(trace_).findings);
 }
 
 // The answers of the core must contradict each other even if no other operation was ever answered.
