@@ -223,7 +223,7 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
 
 // Adds what was unusual about the message behind the cause to the short explanation.
 void add_unusual_input(const decisions::TraceQueries& run, Explanation& explanation) {
-    if (explanation.gist.empty()) return;
+    if (explanation.evidence.empty()) return;
     const std::optional<Statement> input = unusual_input(run, explanation.cause);
     if (!input || !is_confirmed(*input, run.trace())) return;
     explanation.unusual = words_of(*input);

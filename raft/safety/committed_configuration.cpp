@@ -71,7 +71,7 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
                        "had already committed '{}' in entry {}.",
                        s.self, s.term, describe(s.configuration), describe(waiting->configuration),
                        waiting->id)
-            .with_danger("It may win with voters that have been replaced.");
+            .with_danger("If that change replaces voters, it may win with the old ones.");
     });
 }
 
@@ -87,7 +87,7 @@ void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryI
                        "{}, leader of term {}, proposed a membership change as entry {}, although "
                        "it had committed '{}' in entry {} and did not use that yet.",
                        s.self, s.term, entry, describe(waiting->configuration), waiting->id)
-            .with_danger("It may commit that change with voters that have been replaced.");
+            .with_danger("If that change replaces voters, it may commit with the old ones.");
     });
 }
 

@@ -162,8 +162,8 @@ void Checkers::quorum_recount_of_own_vote(const UnprovenLeader& unproven, NodeId
     report_with(Check::quorum_recount, unproven.facts, [&] {
         return details(
             {"votes", {unproven.leader, listener}},
-            "{} acted as leader of term {} towards {} without {}. After a crash, it may lead that "
-            "term again, and send different entries with the same index and term.",
+            "{} acted as leader of term {} towards {} without {}. That term may then have a second "
+            "leader, or two different entries at one index.",
             unproven.leader, unproven.term, listener,
             unproven.is_repeated ? "a new election since its restart"
                                  : "having its own vote on disk");

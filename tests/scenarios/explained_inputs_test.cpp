@@ -65,12 +65,30 @@ TEST(MissedAnswer, AHeldWriteLacksOnlyAQuorum) {
 TEST(MissedAnswer, ALostRequestIsToldFromALostResponse) {
     const std::string start = "nodes 3\nelect n1\n";
     const std::string write = "c1 put x 1 via n1 -> ok\n";
-    EXPECT_PRED_FORMAT2(IsSubstring, "No request of c1 reached a server: n1 was down.",
-                        short_text(start + "crash n1\n" + write));
-    EXPECT_PRED_FORMAT2(IsSubstring, "No request of c1 reached a server: the one to n1 was lost.",
+    EXPECT_PRED_FORMAT2(
+        IsSubstring, "No request of c1 reached a server: the last one went to n1, which was down.",
+        short_text(start + "crash n1\n" + write));
+    EXPECT_PRED_FORMAT2(IsSubstring,
+                        "No request of c1 reached a server: the last one, to n1, was lost.",
                         short_text(start + "drop request from c1 to n1\n" + write));
     EXPECT_PRED_FORMAT2(IsSubstring, "n1 responded to c1, but the response was lost.",
                         short_text(start + "drop reply from n1 to c1\n" + write));
+}
+
+TEST(MissedAnswer, ALateAnswerIsNoRefusalAndHasItsFault) {
+    const std::string text = short_text(
+        "nodes 3\nelect n1\ndelay reply from n1 to c1 by 20s\nc1 put x 2 via n1 -> ok\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "the response didn't arrive in time, because of \"delay",
+                        text);
+    EXPECT_PRED_FORMAT2(IsNotSubstring, "refused", text);
+    EXPECT_EQ(std::count(text.begin(), text.end(), '('), std::count(text.begin(), text.end(), ')'))
+        << text;
+}
+
+TEST(MissedAnswer, AWriteThatIsNeverCommittedIsNoRefusal) {
+    const std::string text =
+        short_text("nodes 3\nelect n1\nc1 put x 1 -> ok\nisolate n1\nc1 put x 2 via n1 -> ok\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "but no server executed that entry", text);
 }
 
 const std::string late_vote =
@@ -94,6 +112,14 @@ TEST(UnusualInput, ADuplicateHasItsFault) {
         "duplicate request_vote_reply from all to all\nwait 2s\n");
     EXPECT_PRED_FORMAT2(IsSubstring, "was a duplicate of one that was sent", text);
     EXPECT_PRED_FORMAT2(IsSubstring, "(line 5).", text);
+}
+
+TEST(UnusualInput, ADuplicateIsNotBlamedOnAFaultThatMayHaveMissedIt) {
+    const std::string text = short_text(
+        "nodes 5\nraft pre-vote off\nnetwork duplicate 90%\nmutation double_count_votes\n"
+        "crash n3 n4 n5\nduplicate any from all to all 0.01%\nwait 2s\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "was a duplicate", text);
+    EXPECT_PRED_FORMAT2(IsNotSubstring, "because of", text);
 }
 
 TEST(UnusualInput, AnOrdinaryMessageGetsNoSentence) {

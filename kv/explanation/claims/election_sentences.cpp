@@ -58,10 +58,13 @@ std::string miscount_summary(NodeId leader, const Ballots& ballots) {
 std::string sentence(const ElectedClaim& claim) {
     const Ballots& ballots = claim.ballots;
     const bool has_majority = claim.members.is_met_by(ballots.votes);
+    // A trace shows another Raft's vote for itself only once that is saved, so n1 may well have
+    // counted a vote of its own that the trace lacks.
+    const char* durable = miscounted(ballots).contains(claim.leader) ? "durable " : "";
     const std::string votes =
         ballots.votes.is_empty()
-            ? std::string("without any votes")
-            : fmt::format("with {}the {} of {}", has_majority ? "" : "only ",
+            ? fmt::format("without any {}votes", durable)
+            : fmt::format("with {}the {}{} of {}", has_majority ? "" : "only ", durable,
                           plural("vote", ballots.votes.size()), list_of(ballots.votes));
     std::string text = fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader),
                                    claim.term, votes, share_of(ballots.votes, claim.members));

@@ -60,7 +60,7 @@ std::string unlinked_verdict(const std::vector<Finding>& findings, const kv::Exp
     if (verdict.gravity != raft::Gravity::hazard || story.wrong_answer.empty() ||
         std::any_of(story.sentences.begin(), story.sentences.end(), tells_it))
         return {};
-    return "Also seen, with no link to that: " + summary_opening(verdict);
+    return "The verdict comes from a separate violation: " + summary_opening(verdict);
 }
 
 }  // namespace
@@ -101,9 +101,8 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
         explanation.cause += remarks_after_gist(*finding, story);
         if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
     }
-    if (!story.unusual.empty()) explanation.cause += " " + story.unusual;
-    if (const std::string aside = unlinked_verdict(findings, story); !aside.empty())
-        explanation.cause += (explanation.cause.empty() ? "" : " ") + aside;
+    for (const std::string& more : {story.unusual, unlinked_verdict(findings, story)})
+        if (!more.empty()) explanation.cause += (explanation.cause.empty() ? "" : " ") + more;
     explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
     explanation.events = events_of(story, trace);
     // Without evidence, the story's cause is only its last event, and the log there is unrelated.

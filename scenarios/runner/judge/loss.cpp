@@ -13,6 +13,11 @@ namespace whitewater::scenarios {
 
 namespace {
 
+bool is_in_parentheses(std::string_view text, std::size_t position) {
+    const std::size_t last = text.find_last_of("()", position);
+    return last != std::string_view::npos && text[last] == '(';
+}
+
 bool is_stated_by_gist(const Finding& finding, const kv::Explanation& explanation) {
     return finding.name == explanation.check && finding.event == explanation.cause;
 }
@@ -49,7 +54,8 @@ std::string summary_opening(const Finding& finding) {
     for (const std::size_t room : {2 * line_width, 3 * line_width}) {
         if (text.size() <= room) return text;
         for (const char* joint : {". ", "; ", ", and nothing "})
-            if (const std::size_t end = text.rfind(joint, room); end <= room && end > line_width)
+            if (const std::size_t end = text.rfind(joint, room);
+                end <= room && end > line_width && !is_in_parentheses(text, end))
                 return text.substr(0, end) + ".";
     }
     return cut_at_word(text, 3 * line_width);

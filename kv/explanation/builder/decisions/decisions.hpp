@@ -78,8 +78,20 @@ WrongDecision cause_of_server_exit(const TraceQueries& run);
 // nobody, because a correct cluster may do both.
 WrongDecision missed_answer(const TraceQueries& run);
 
+// A message from its sending up to a later event, such as its arrival, and what happened to it.
+struct Journey {
+    Seq sent = 0;
+    Seq until = 0;
+    TrafficClaim::Fate fate = TrafficClaim::Fate::late;
+};
+
+// Ends a sentence about a late or duplicated message with the fault that caused this, if the trace
+// shows one, and with that fault's line.
+Statement& end_with_fault(const TraceQueries& run, const Journey& message, Statement& statement);
+
 // Returns what was unusual about the message that led to a server's action, and which fault caused
-// that. Returns nullopt unless the message was late, duplicated, or from an earlier term.
+// that. Returns nullopt unless the message was late, overtaken, duplicated, or from an earlier
+// term.
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action);
 
 }  // namespace whitewater::kv::decisions

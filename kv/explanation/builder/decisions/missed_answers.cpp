@@ -16,9 +16,10 @@ WrongDecision undelivered(const TraceQueries& run, const Record& result) {
     const Seq dropped = run.last(of_operation({Kind::drop, result.node}, result), result.seq);
     Statement statement{dropped != 0 ? dropped : sent};
     statement.add("No request of {0.node} reached a server", {run.cite(statement.seq)});
-    if (dropped == 0) return statement.add(" in time.");
+    if (dropped == 0) return end_with_fault(run, {sent, result.seq}, statement.add(" in time"));
     const bool is_down = run[dropped].b == static_cast<std::uint64_t>(sim::DropCause::down);
-    return statement.add(is_down ? ": {0.peer} was down." : ": the one to {0.peer} was lost.",
+    return statement.add(is_down ? ": the last one went to {0.peer}, which was down."
+                                 : ": the last one, to {0.peer}, was lost.",
                          {run.cite(dropped)});
 }
 
@@ -70,6 +71,36 @@ Statement silence(const TraceQueries& run, const Record& arrival, const Record& 
     return statement.add(" it heard from no majority in the next {0.span}.", {heard});
 }
 
+// Describes an operation that timed out although each request that arrived got a response.
+WrongDecision unconfirmed(const TraceQueries& run, const Record& result) {
+    const EventPattern replies = of_operation(sends(nobody, reply), result);
+    const EventPattern answers = replies.with_answer(yes);
+    const EventPattern losses = of_operation({Kind::drop}, result).labeled(reply);
+    const Seq answer = run.last(answers, result.seq);
+    const std::vector<Seq>& proposals = run.index().call(result.op)->proposals;
+    if (answer == 0 && !proposals.empty()) {
+        const Record& proposal = run[proposals.back()];
+        const Seq executed = run.index().executed(entry_of(proposal));
+        if (executed == 0 || executed > result.seq)
+            return Statement{proposal.seq}.add(
+                "{0.node} appended the request as entry {0.index}, but no server executed that "
+                "entry before the client gave up.",
+                {run.cite(proposal.seq)});
+    }
+    if (const Seq lost = run.last(losses, result.seq); lost != 0)
+        return Statement{lost}.add("{0.node} responded to {0.peer}, but the response was lost.",
+                                   {run.cite(lost)});
+    const Seq last = answer != 0 ? answer : run.last(replies, result.seq);
+    const Seq arrival = run.index().next(result.node, last, [&](const Record& event) {
+        return event.kind == Kind::deliver && event.msg == last;
+    });
+    if (last == 0 || (arrival != 0 && arrival < result.seq)) return {};
+    Statement late{last};
+    late.add("{0.node} responded to {0.peer}, but the response didn't arrive in time",
+             {run.cite(last)});
+    return end_with_fault(run, {run.first(answer != 0 ? answers : replies, 0), result.seq}, late);
+}
+
 WrongDecision reason_for(const TraceQueries& run, const Record& result) {
     const EventPattern requests = of_operation(gets(nobody, request), result);
     const Seq last_reply = run.last(of_operation(sends(nobody, reply), result), result.seq);
@@ -83,11 +114,7 @@ WrongDecision reason_for(const TraceQueries& run, const Record& result) {
         const Seq response = run.first(of_operation(sends(run[seq].node, reply), result), seq);
         if (response == 0 || response > result.seq) return silence(run, run[seq], result);
     }
-    const EventPattern losses = of_operation({Kind::drop}, result).labeled(reply);
-    if (const Seq lost = run.last(losses, result.seq); lost != 0)
-        return Statement{lost}.add("{0.node} responded to {0.peer}, but the response was lost.",
-                                   {run.cite(lost)});
-    return last_reply == 0 ? WrongDecision{} : refusal(run, run[last_reply]);
+    return unconfirmed(run, result);
 }
 
 }  // namespace

@@ -117,8 +117,10 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
                     "{0.node} failed right after it had received {0.message} from {0.peer}.");
     else
         statement.add("{0.node} failed", {run.cite(event.seq)})
-            .with_summary(event.kind == Kind::timer_fired ? "{0.node} failed when its timer fired."
-                                                          : "{0.node} failed at {0.time}.");
+            .with_summary(
+                event.kind == Kind::timer_fired
+                    ? "{0.node} failed when its timer fired."
+                    : "{0.node} failed after the marked event, the last one that it recorded.");
     if (event.kind == Kind::sync_done)
         statement.add(" when a write reached its disk,")
             .with_summary("{0.node} failed when a write reached its disk.");

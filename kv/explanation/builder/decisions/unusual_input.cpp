@@ -29,43 +29,54 @@ const Record& end_of(const TraceQueries& run, const Record& fault) {
 }
 
 // Returns true if the fault copied the message, or accounts for at least half of its time in
-// flight. So `slow n1 -> n2 by 1ms` isn't named for a message that a `hold` has kept for a second.
-bool accounts_for(const TraceQueries& run, const Record& fault, const Record& arrival,
-                  TrafficClaim::Fate fate) {
-    const Record& sent = run[arrival.msg];
+// flight up to `until`. So `slow n1 -> n2 by 1ms` isn't named if a `hold` has kept it for a second.
+bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& message) {
+    const Record& sent = run[message.sent];
+    const Time until = run[message.until].time;
     const sim::Details details = run.index().details(fault.seq);
-    const bool pauses_receiver = fate == TrafficClaim::Fate::late &&
+    const bool pauses_receiver = message.fate == TrafficClaim::Fate::late &&
                                  run.index().begins<Pause>(fault.seq) &&
-                                 details.nodes(sim::DetailKey::nodes).contains(arrival.node);
-    const bool hits_message = effect_on_messages(sim::row_of(fault)) == fate &&
+                                 details.nodes(sim::DetailKey::nodes).contains(sent.peer);
+    const bool hits_message = effect_on_messages(sim::row_of(fault)) == message.fate &&
                               fault.seq < sent.seq && is_on_links(details, sent);
     if (!pauses_receiver && !hits_message) return false;
     const Record& end = end_of(run, fault);
     if (end.seq != 0 && end.seq < sent.seq) return false;
-    if (fate == TrafficClaim::Fate::repeated) return true;
-    const Time kept_until = end.seq == 0 ? arrival.time : std::min(end.time, arrival.time);
+    // The trace doesn't say which messages `duplicate any 5%` picks, and the network may have made
+    // the copy by itself.
+    if (message.fate == TrafficClaim::Fate::repeated)
+        return !details.find(sim::DetailKey::share_ppm);
+    const Time kept_until = end.seq == 0 ? until : std::min(end.time, until);
     const Duration kept = kept_until - std::max(sent.time, fault.time);
     const std::optional<std::uint64_t> delay = details.find(sim::DetailKey::by_us);
     const std::int64_t added = delay ? static_cast<std::int64_t>(*delay) : kept.us;
-    return 2 * added >= (arrival.time - sent.time).us;
+    return 2 * added >= (until - sent.time).us;
 }
 
-// Ends a sentence about a late or duplicated message with the fault that caused this, and its line.
-void add_fault(const TraceQueries& run, const Record& arrival, TrafficClaim::Fate fate,
-               Statement& statement) {
-    Seq fault = arrival.seq;
+// Returns true if a message that was sent later on the same link has arrived first.
+bool is_overtaken(const TraceQueries& run, const Record& arrival) {
+    for (Seq seq = arrival.msg; seq < arrival.seq; ++seq) {
+        const Record& other = run[seq];
+        const bool is_on_link = other.node == arrival.node && other.peer == arrival.peer;
+        if (other.kind == Kind::deliver && is_on_link && other.msg > arrival.msg) return true;
+    }
+    return false;
+}
+
+}  // namespace
+
+Statement& end_with_fault(const TraceQueries& run, const Journey& message, Statement& statement) {
+    Seq fault = message.until;
     do {
         fault = run.last({Kind::fault_on}, fault - 1);
-    } while (fault != 0 && !accounts_for(run, run[fault], arrival, fate));
+    } while (fault != 0 && !accounts_for(run, run[fault], message));
     if (fault != 0) statement.add(", because of {0.text}", {run.cite(fault)});
     Seq step = fault;
     while (step != 0 && !run.index().is(step, TraceKind::step)) step = run[step].cause;
     // The index of a step is its line.
     if (run[step].a != 0) statement.add(" (line {0.index})", {run.cite(step)});
-    statement.add(".");
+    return statement.add(".");
 }
-
-}  // namespace
 
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const Record& arrival = run[run.triggering_input(action)];
@@ -80,7 +91,9 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const bool is_outdated =
         kind != pre_vote && kind != pre_vote_reply && arrival.term != 0 &&
         arrival.term < run.index().server(arrival.node, arrival.seq).term.value;
-    if (!is_copy && !is_late && !is_outdated) return {};
+    const bool is_reordered = is_overtaken(run, arrival);
+    const bool has_odd_timing = is_copy || is_late || is_reordered;
+    if (!has_odd_timing && !is_outdated) return {};
 
     Statement statement{arrival.seq};
     statement.add("The message that {0.node} was handling, {0.message} from {0.peer},",
@@ -88,13 +101,15 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const CitedFact flight = run.count(gets(arrival.node, kind), sent.seq, arrival.seq);
     if (is_copy) {
         statement.add(" was a duplicate of one that was sent {0.span} earlier", {flight});
-        add_fault(run, arrival, TrafficClaim::Fate::repeated, statement);
+        end_with_fault(run, {sent.seq, arrival.seq, TrafficClaim::Fate::repeated}, statement);
     } else if (is_late) {
         statement.add(" arrived late, after {0.span}", {flight});
-        add_fault(run, arrival, TrafficClaim::Fate::late, statement);
+        end_with_fault(run, {sent.seq, arrival.seq, TrafficClaim::Fate::late}, statement);
+    } else if (is_reordered) {
+        statement.add(" had been overtaken by a later message.");
     }
     if (is_outdated)
-        statement.add(is_copy || is_late ? " It" : "")
+        statement.add(has_odd_timing ? " It" : "")
             .add(" was from the earlier term {0.term}, and {0.node} was already {1.role}.",
                  {run.cite(arrival.seq), run.state(arrival.node, arrival.seq)});
     return statement;
