@@ -21,6 +21,12 @@ namespace whitewater::scenarios {
 
 namespace {
 
+bool begins_with_violation_of(const kv::Explanation& story, const Finding& finding) {
+    for (const kv::Sentence& sentence : story.sentences)
+        if (!sentence.check.empty()) return sentence.check == finding.name;
+    return false;
+}
+
 constexpr const char* found_files = "files";  // with a folder for each server
 
 std::string command_without_comment(const FailureOrigin& origin, const std::string& file,
@@ -221,10 +227,12 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
             printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
             cutoff;
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
-        // describes the run with the harm.
+        // describes the run with the harm, unless the harm doesn't go back to that rule.
         harm_context.rule_id = shrunk.finding.id;
         harm_context.scenario_file = "harm.scenario";
-        report = report_of(*run, harm_context);
+        context.harm_note = note;
+        if (begins_with_violation_of(run->explanation, shrunk.finding))
+            report = report_of(*run, harm_context);
     }
     return save_shrunk(folder, shrunk, context, report) &&
            write(folder.file(failure_files::harm_note), note + "\n");
