@@ -18,7 +18,8 @@ export class Operation {
 
   // Returns the request, such as "put x 1".
   get words(): string {
-    return this.isFinal ? `Whitewater's final ${this.verb === 'get' ? 'read' : 'write'}` : this.request;
+    if (!this.isFinal) return this.request;
+    return `Whitewater's final ${this.verb === 'get' ? 'read' : 'write'}`;
   }
   private get request(): string {
     return bytesToText(this.texts.get(this.invoke));
