@@ -65,6 +65,7 @@ std::vector<Violation> Causes::chains_from(const std::vector<Position>& effects)
     for (Position link : effects)
         for (; link; link = violations_[*link].cause) positions.insert(*link);
     std::vector<Violation> chains;
+    chains.reserve(positions.size());
     for (const std::size_t position : positions) chains.push_back(violations_[position].violation);
     return chains;
 }

@@ -220,7 +220,8 @@ test('merge writes the page of the whole campaign', async () => {
   for (const shard of [1, 2]) run(...withBug, '--no-shrink', '--shard', `${shard}/2`, '--out', `shards/${shard}`);
   assert.match(run('merge', 'shards/1', 'shards/2').stderr, /wrote whitewater-out\/index.html/);
   const [merged, whole] = [await open('whitewater-out/index.html'), await open('found/index.html')];
-  for (const part of ['header', 'summary > :not(.sentence)', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
+  // Only `whole` was shrunk. Its sentence and its title describe the shrunk run, which repeats a write.
+  for (const part of ['header', 'summary > :not(.sentence, b)', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
   assert.ok(existsSync(new URL(await merged.locator('a').first().evaluate((link) => link.href))));
   assert.equal(run('merge', 'shards/1', '--html', 'shards/1/results.jsonl').status, 2);
   run('explore', 'good', '--seeds', '1', '--out', 'passing');

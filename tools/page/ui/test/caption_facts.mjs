@@ -19,7 +19,7 @@ const isNeeded = (words, configuration) => isShare(words, configuration, (set) =
 // Returns true if the words have the operation's key and its last value, as far as they aren't cut.
 function tells(run, op, words) {
   const [, key, ...values] = run.last('invoke', { op })?.text.split(' ') ?? [];
-  if (/the final (write|read)/i.test(words)) return key === 'closing';
+  if (/Whitewater's final (write|read)/i.test(words)) return key === 'closing';
   return key !== undefined && [key, ...values.slice(-1)].every((word) => words.includes(word.slice(0, 10)));
 }
 const entriesWith = (run, words) => run.all('proposed').filter(({ op }) => tells(run, op, words));
