@@ -222,6 +222,7 @@ test('merge writes the page of the whole campaign', async () => {
   const [merged, whole] = [await open('whitewater-out/index.html'), await open('found/index.html')];
   // Only `whole` was shrunk. Its sentence and its title describe the shrunk run, which repeats a write.
   for (const part of ['header', 'summary > :not(.sentence, b)', 'dl']) assert.deepEqual(await texts(merged, part), await texts(whole, part));
+  assert.deepEqual(await texts(merged, 'summary b'), ['duplicate read']);
   assert.ok(existsSync(new URL(await merged.locator('a').first().evaluate((link) => link.href))));
   assert.equal(run('merge', 'shards/1', '--html', 'shards/1/results.jsonl').status, 2);
   run('explore', 'good', '--seeds', '1', '--out', 'passing');

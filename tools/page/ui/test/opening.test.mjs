@@ -86,25 +86,32 @@ test('a stored link to a step still shows that step, the cluster, and the logs',
   await close();
 });
 
-test('the ruler has round times, which stand at their places at each zoom', async () => {
-  const { page, close } = await open(chrome, stale, { hash: 'axis=squeezed' });
-  for (const { text } of await rulerLabels(page)) assert.match(text, /^0(\.\d\d?5?)?\u202fs$/);
-  for (let zoom = 0; zoom < 10; ++zoom) {
-    const labels = await rulerLabels(page);
-    assert.ok(labels.length >= 3, `zoom ${zoom}`);
-    assert.deepEqual(overprints(labels), []);
-    for (const { text, x1, x2 } of labels) {
-      const [earliest, latest] = await page.evaluate((middle) => {
-        const { model, spacetime } = window.whitewater.app;
-        return [middle - 2, middle + 2].map((x) => model.axis.timeAt(spacetime.layout.position(x)));
-      }, (x1 + x2) / 2);
-      const time = Number.parseFloat(text) * 1e6;
-      assert.ok(earliest <= time && time <= latest, `${text} stands at ${earliest}`);
+// A failure opens with the stretched axis. From `instantZoom` on, one instant fills the window.
+const rulers = [
+  { kind: 'round', hash: 'axis=squeezed', pattern: /^0(\.\d\d?5?)?\u202fs$/, instantZoom: Infinity },
+  { kind: 'stretched', hash: '', pattern: /^0(\.\d+)?\u202fs$/, instantZoom: 5 },
+];
+for (const { kind, hash, pattern, instantZoom } of rulers) {
+  test(`the ruler has ${kind} times, which stand at their places at each zoom`, async () => {
+    const { page, close } = await open(chrome, stale, { hash });
+    for (const { text } of await rulerLabels(page)) assert.match(text, pattern);
+    for (let zoom = 0; zoom < 10; ++zoom) {
+      const labels = await rulerLabels(page);
+      assert.ok(zoom >= instantZoom ? labels.length === 1 : labels.length >= 3, `zoom ${zoom}`);
+      assert.deepEqual(overprints(labels), []);
+      for (const { text, x1, x2 } of labels) {
+        const [earliest, latest] = await page.evaluate((middle) => {
+          const { model, spacetime } = window.whitewater.app;
+          return [middle - 2, middle + 2].map((x) => model.axis.timeAt(spacetime.layout.position(x)));
+        }, (x1 + x2) / 2);
+        const time = Number.parseFloat(text) * 1e6;
+        assert.ok(earliest <= time && time <= latest, `${text} stands at ${earliest}`);
+      }
+      await page.keyboard.press('+');
     }
-    await page.keyboard.press('+');
-  }
-  await close();
-});
+    await close();
+  });
+}
 
 test('the rows of the diagram, the cluster, and the logs follow the sides of a partition', async () => {
   const { page, close } = await open(chrome, stale, { hash: allPanels });
