@@ -18,6 +18,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -143,6 +144,7 @@ int dispatch(const Words& words) {
     for (const Subcommand& command : subcommands) {
         if (command.name != first) continue;
         if (command.run == nullptr) return server_command(words);
+        exit_if_terminated();
         if (command.without_reader == WithoutReader::goes_on) std::signal(SIGPIPE, SIG_IGN);
         return command.run(Words(words.begin() + 1, words.end()));
     }

@@ -4,7 +4,10 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <optional>
+
+#include "scenarios/runner/verdict.hpp"
 
 namespace whitewater::tools {
 
@@ -27,6 +30,10 @@ extern "C" void on_interrupt(int signal) {
 }
 
 }  // namespace
+
+void exit_if_terminated() {
+    std::signal(SIGTERM, [](int) { std::_Exit(exit_code(scenarios::Verdict::interrupted)); });
+}
 
 void catch_interrupts() {
     std::signal(SIGINT, on_interrupt);

@@ -5,6 +5,10 @@
 
 namespace whitewater::tools {
 
+// Makes a request to terminate end the program at once, with the exit code of an interrupt. That
+// suits the time before a command has anything to save, such as during a build.
+void exit_if_terminated();
+
 // From now on, Ctrl-C and requests to terminate only set is_interrupted(). A second Ctrl-C ends the
 // program at once.
 void catch_interrupts();

@@ -12,8 +12,8 @@
 #include <map>
 #include <set>
 
-#include "scenarios/programs/process_tree.hpp"
 #include "sim/base/lines.hpp"
+#include "tools/whitewater/adapters/libraries/build_supervisor.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -42,32 +42,6 @@ class PostponedSignals {
   private:
     std::map<int, void (*)(int)> handlers_;
 };
-
-// Starts a shell that prints to `output`. It stays in our process group, so that SIGKILL for that
-// group ends it, too.
-pid_t start_shell(const std::string& script, int output) {
-    const pid_t shell = ::fork();
-    if (shell != 0) return shell;
-    ::dup2(output, STDOUT_FILENO);
-    ::dup2(output, STDERR_FILENO);
-    ::execl("/bin/sh", "sh", "-c", script.c_str(), nullptr);
-    constexpr int command_not_found = 127;  // a shell's exit code for that
-    ::_exit(command_not_found);
-}
-
-// A build may start a process between our look at its processes and their end, and that one would
-// survive. So all are suspended first, until no further one appears.
-void terminate_with_descendants(pid_t shell) {
-    std::set<pid_t> processes{shell};
-    for (std::size_t suspended = 0; suspended < processes.size();) {
-        for (const pid_t process : processes) ::kill(process, SIGSTOP);
-        suspended = processes.size();
-        const programs::Descendants descendants = programs::descendants_of(shell);
-        processes.insert(descendants.processes.begin(), descendants.processes.end());
-    }
-    for (const pid_t process : processes) ::kill(process, SIGTERM);
-    for (const pid_t process : processes) ::kill(process, SIGCONT);
-}
 
 // Prints what the pipe has within a moment, and adds it to `output`. Returns false if it had none.
 bool relay_output(int pipe, std::string& output) {
@@ -134,16 +108,13 @@ BuildOutcome run_build_command(const std::filesystem::path& folder, const std::s
     std::array<int, 2> pipe{};
     if (::pipe2(pipe.data(), O_CLOEXEC) != 0) return {};
     const PostponedSignals signals;  // its destructor raises a signal that has arrived meanwhile
-    const pid_t shell =
-        start_shell(fmt::format("cd {} && {} < /dev/null", shell_word(folder), command), pipe[1]);
+    const pid_t supervisor = start_supervised(
+        fmt::format("cd {} && {} < /dev/null", shell_word(folder), command), pipe[1]);
     ::close(pipe[1]);
     std::string output;
-    int status = -1;  // stays a failure if the shell doesn't start, or is terminated here
-    while (shell > 0 && ::waitpid(shell, &status, WNOHANG) == 0) {
-        if (postponed_signal != 0) {
-            terminate_with_descendants(shell);
-            break;
-        }
+    int status = -1;  // stays a failure if the supervisor doesn't start
+    while (supervisor > 0 && ::waitpid(supervisor, &status, WNOHANG) == 0) {
+        if (postponed_signal != 0) ::kill(supervisor, SIGTERM);
         // relay_output() returns at once if the build has closed its output, so don't spin then.
         if (!relay_output(pipe[0], output)) ::usleep(1'000);
     }
