@@ -88,9 +88,13 @@ bool export_tree(const GitTree& tree, const fs::path& target) {
 }
 
 std::optional<std::string> commit_or_head(const std::string& name, const fs::path& folder) {
-    const std::string revision = (name.empty() ? "HEAD" : name) + "^{commit}";
-    return git_output(folder,
-                      "rev-parse --verify --quiet --end-of-options " + shell_word(revision));
+    const auto resolve = [&folder](const std::string& revision) {
+        return git_output(folder,
+                          "rev-parse --verify --quiet --end-of-options " + shell_word(revision));
+    };
+    // This takes two steps, because ":/first^{commit}" would search the messages for all of that.
+    const std::optional<std::string> object = resolve(name.empty() ? "HEAD" : name);
+    return object ? resolve(*object + "^{commit}") : std::nullopt;
 }
 
 // Returns the project's folder in the commit, relative to the top. The change may have moved the
