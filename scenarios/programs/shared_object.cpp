@@ -3,7 +3,10 @@
 
 #include <dlfcn.h>
 #include <fmt/format.h>
+#include <gnu/lib-names.h>
+#include <pthread.h>
 
+#include <climits>
 #include <filesystem>
 
 #include "raft/guest/adapter.hpp"
@@ -44,8 +47,21 @@ Result<const ww_raft*> load_shared_object(const std::string& file) {
     return adapter_in(dlopen(path_for_loader(file).c_str(), RTLD_NOW | RTLD_LOCAL), file);
 }
 
+// The object gets its own C library, which numbers the keys of pthread_key_create() from 0 again.
+// But a thread has only one table for their values. So the old version's key 0 would read the
+// buffer that the new version has stored under its key 0. To prevent that, this uses up the lower
+// half of the second library's keys, before any constructor of the object can ask for one.
 Result<const ww_raft*> load_shared_object_apart(const std::string& file) {
-    return adapter_in(dlmopen(LM_ID_NEWLM, path_for_loader(file).c_str(), RTLD_NOW), file);
+    void* const c_library = dlmopen(LM_ID_NEWLM, LIBC_SO, RTLD_NOW);
+    Lmid_t its_namespace = 0;
+    if (c_library == nullptr || dlinfo(c_library, RTLD_DI_LMID, &its_namespace) != 0)
+        return adapter_in(nullptr, file);
+    const auto create_key =
+        reinterpret_cast<decltype(&pthread_key_create)>(dlsym(c_library, "pthread_key_create"));
+    pthread_key_t unused = 0;
+    for (int i = 0; create_key != nullptr && i < PTHREAD_KEYS_MAX / 2; ++i)
+        create_key(&unused, nullptr);
+    return adapter_in(dlmopen(its_namespace, path_for_loader(file).c_str(), RTLD_NOW), file);
 }
 
 }  // namespace whitewater::programs

@@ -15,7 +15,6 @@
 
 #include "raft/guest/adapter.hpp"
 #include "scenarios/programs/captured_output.hpp"
-#include "scenarios/programs/shared_object.hpp"
 #include "sim/base/check.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -61,8 +60,9 @@ std::vector<Struct> read_structs(Reader& reader) {
 // Runs in the child: loads the object, and writes what its adapter declares, or why it can't be
 // loaded. Pointers mean nothing in the parent, so the arrays and texts behind them follow, and then
 // the names of all loaded objects. DeferredObject's constructor reads them in this order.
-void load_and_describe(const std::string& file, Writer writer) {
-    const Result<const ww_raft*> loaded = programs::load_shared_object(file);
+void load_and_describe(const std::string& file, const DeferredObject::Loader& loader,
+                       Writer writer) {
+    const Result<const ww_raft*> loaded = loader(file);
     writer.u8(static_cast<std::uint8_t>(loaded ? LoadOutcome::described : LoadOutcome::refused));
     if (!loaded) return writer.blob(as_bytes(loaded.errors().front().message));
 
@@ -85,9 +85,10 @@ std::string path_of_descriptor(int descriptor) {
     return fmt::format("/proc/self/fd/{}", descriptor);
 }
 
-[[noreturn]] void answer_parent(const std::string& file, int descriptor) noexcept {
+[[noreturn]] void answer_parent(const std::string& file, const DeferredObject::Loader& loader,
+                                int descriptor) noexcept {
     Bytes description;
-    load_and_describe(file, Writer(description));
+    load_and_describe(file, loader, Writer(description));
     ::_exit(::write(descriptor, description.data(), description.size()) < 0 ? 1 : 0);
 }
 
@@ -96,12 +97,13 @@ std::string path_of_descriptor(int descriptor) {
 // Learns what the adapter in `file` declares, without loading it here: a child process loads it,
 // and writes its answer to a file in memory. If the child dies first, that file is empty, which
 // reads as `crashed`.
-Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file) {
+Result<std::shared_ptr<DeferredObject>> DeferredObject::describe(const std::string& file,
+                                                                 const Loader& loader) {
     const programs::CapturedOutput answer;
     flush_output();  // or the child would have the same text in its buffer
     const pid_t child = ::fork();
     if (child < 0) return about(file, fmt::format("cannot load it: {}", std::strerror(errno)));
-    if (child == 0) answer_parent(file, answer.file());  // never returns
+    if (child == 0) answer_parent(file, loader, answer.file());  // never returns
     while (::waitpid(child, nullptr, 0) < 0 && errno == EINTR) {
     }
     const Result<Bytes> description = read_file(path_of_descriptor(answer.file()));
@@ -140,7 +142,7 @@ void DeferredObject::hold_file() {
 
 // Loads the object by its real path, because it may find libraries beside it. Only if a build has
 // replaced that file, it uses the one that hold_file() has kept open.
-const ww_raft& DeferredObject::load(Loader loader) const {
+const ww_raft& DeferredObject::load(const Loader& loader) const {
     const std::string held = path_of_descriptor(held_file_);
     std::error_code ignored;
     const bool is_replaced = held_file_ >= 0 && !std::filesystem::equivalent(file_, held, ignored);

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -17,12 +18,17 @@ namespace whitewater::tools {
 
 class DeferredObject {
   public:
+    // Calls a function of shared_object.hpp.
+    using Loader = std::function<Result<const ww_raft*>(const std::string& file)>;
+
     // Lets a child process load the file, and say what its adapter declares.
-    static Result<std::shared_ptr<DeferredObject>> describe(const std::string& file);
+    static Result<std::shared_ptr<DeferredObject>> describe(const std::string& file,
+                                                            const Loader& loader);
     ~DeferredObject();
     DeferredObject(const DeferredObject&) = delete;
     DeferredObject& operator=(const DeferredObject&) = delete;
 
+    const std::string& file() const { return file_; }
     // Returns what the adapter declares. Nobody may call its functions.
     const ww_raft& declared() const { return raft_; }
     // Returns the files of all shared objects that a process has once it has loaded this one.
@@ -30,9 +36,8 @@ class DeferredObject {
 
     // Makes load() use the present file, even if the user builds again while the test runs.
     void hold_file();
-    // Loads the object into this process, with a function of shared_object.hpp.
-    using Loader = Result<const ww_raft*> (*)(const std::string& file);
-    const ww_raft& load(Loader loader) const;
+    // Loads the object into this process.
+    const ww_raft& load(const Loader& loader) const;
 
   private:
     DeferredObject(std::string file, Reader& description);

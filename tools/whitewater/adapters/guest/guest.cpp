@@ -101,7 +101,8 @@ void Guest::keep_versions_apart() {
 
 Result<Guest::Adapter> Guest::adapter_in_object(const std::string& file) {
     if (!keeps_versions_apart) return Adapter::from(programs::load_shared_object(file));
-    const Result<std::shared_ptr<DeferredObject>> object = DeferredObject::describe(file);
+    const Result<std::shared_ptr<DeferredObject>> object =
+        DeferredObject::describe(file, programs::load_shared_object);
     if (!object) return object.errors();
     return Adapter{&object.value()->declared(), object.value()};
 }

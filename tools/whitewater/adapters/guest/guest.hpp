@@ -58,6 +58,8 @@ class Guest {
     // Does the same with the old version of `other`. Returns a plain copy if that has none.
     Result<std::shared_ptr<Guest>> upgraded_like(const Guest& other) const;
     bool has_old_version() const { return old_version_ != nullptr; }
+    // REQUIRES: has_old_version().
+    const Guest& old_version() const { return *old_version_; }
     // Returns this guest with all servers in one version, so that an upgrade is only a restart.
     // REQUIRES: has_old_version().
     enum class Versions : std::uint8_t { both, only_old, only_new };
@@ -96,6 +98,7 @@ class Guest {
 
     Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms);
 
+    std::string why_not_beside(const Guest& old_version) const;
     std::unique_ptr<raft::Consensus> server_of_mixed_cluster(const raft::Settings& settings);
 
     scenarios::GuestRaft raft_;

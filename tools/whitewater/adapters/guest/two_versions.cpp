@@ -10,11 +10,34 @@
 
 namespace whitewater::tools {
 
+// Returns why the old version can't run beside this one; empty if it can.
+std::string Guest::why_not_beside(const Guest& old_version) const {
+    const auto is_shipped = [](const Guest& guest) {
+        return guest.built_ && guest.built_->manifest.is_shipped();
+    };
+    if (is_shipped(*this) && is_shipped(old_version) && source_.file != old_version.source_.file)
+        return fmt::format("the old one is another library, {} instead of {}",
+                           old_version.source_.file, source_.file);
+    std::string problem = scenarios::why_unmixable(old_version.raft_.adapter(), raft_.adapter());
+    if (!problem.empty() || old_version.deferred_ == nullptr) return problem;
+
+    // Each of two objects may load alone, but a process has only one AddressSanitizer, and little
+    // room for static thread-local storage. So a child process tries what each worker would do.
+    const auto load_both = [this](const std::string& old_file) {
+        Guest(*this).load();
+        return programs::load_shared_object_apart(old_file);
+    };
+    const auto loaded = DeferredObject::describe(old_version.deferred_->file(), load_both);
+    if (loaded) return {};
+    return fmt::format(
+        "they don't fit into one process ({}); build the old one without sanitizers and static "
+        "thread-local storage",
+        loaded.errors().front().message);
+}
+
 Result<std::shared_ptr<Guest>> Guest::upgraded_from(const Guest& old_version,
                                                     const std::string& name) const {
-    const std::string problem =
-        scenarios::why_unmixable(old_version.raft_.adapter(), raft_.adapter());
-    if (!problem.empty())
+    if (const std::string problem = why_not_beside(old_version); !problem.empty())
         return about("--upgrade-from", "these versions can't run in one cluster: " + problem);
     const auto both = std::make_shared<Guest>(*this);
     both->old_version_ = std::make_shared<Guest>(old_version);
