@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <string_view>
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/guest_raft.hpp"
@@ -29,6 +30,13 @@ inline void keep_defaults(Scenario& scenario, const OptionValues& saved, const G
             std::count(option.values.begin() + 1, option.values.end(), old->second) > 0;
         if (is_other_value) scenario.setup.options.insert(*old);
     }
+}
+
+// Whitewater 0.5 ran hashicorp/raft 1.7 without pre-vote if the old version was 1.6, which lacks
+// it. Writes that into the scenario of a failure that 0.5 has saved, so that its run stays the
+// same. `saved_by` is a version of Whitewater. The earlier ones had no upgrades.
+inline void keep_switches(Scenario& scenario, std::string_view saved_by, const GuestRaft* guest) {
+    if (guest != nullptr && saved_by.starts_with("0.5.")) guest->use_common_switches(scenario);
 }
 
 }  // namespace whitewater::scenarios

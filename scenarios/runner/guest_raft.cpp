@@ -63,6 +63,29 @@ constexpr Declaration declarations[] = {
     {Feature::frozen_clocks, &ww_raft::needs, 0, WW_NEEDS_DISTINCT_TIMES},
 };
 
+// A setting that a Raft may be able to switch, or have fixed to either value.
+struct SwitchRow {
+    bool RaftSettings::*in_scenario;
+    raft::Switch raft::Settings::*of_server;
+    Feature on;
+    Feature off;
+};
+constexpr SwitchRow switch_rows[] = {
+    {&RaftSettings::pre_vote, &raft::Settings::pre_vote, Feature::pre_vote, Feature::no_pre_vote},
+    {&RaftSettings::check_quorum, &raft::Settings::check_quorum, Feature::check_quorum,
+     Feature::no_check_quorum}};
+
+// Returns true if the Raft is known to run with the switch on, when `asked` is its setting. If the
+// adapter says nothing, either may be true. A Raft without the feature has to achieve less.
+bool is_on(const SwitchRow& row, const GuestRaft& guest, const RaftSettings& asked) {
+    return guest.has(row.on) && (asked.*row.in_scenario || !guest.has(row.off));
+}
+
+bool is_on_in_one_version(const SwitchRow& row, const GuestRaft& guest, const RaftSettings& asked) {
+    return guest.is_mixed() && is_on(row, guest.versions().front(), asked) !=
+                                   is_on(row, guest.versions().back(), asked);
+}
+
 // Gives each deadline of the scenario `factor` times as long.
 void stretch_deadlines(std::int64_t factor, Scenario& scenario) {
     const auto stretch = [factor](Duration& time) {
@@ -123,11 +146,27 @@ void GuestRaft::mix_with(const GuestRaft& old_version) {
     const auto common = std::make_shared<CommonGround>(old_version.adapter_, adapter_);
     const auto mixed = std::make_shared<GuestRaft>(common->declared());
     mixed->common_ = common;
+    mixed->versions_ = {old_version, *this};
     mixed_ = mixed;
 }
 
 const GuestRaft& GuestRaft::as_in(const Scenario& scenario) const {
     return mixed_ != nullptr && mixes_versions(scenario) ? *mixed_ : *this;
+}
+
+bool GuestRaft::has_same_switches(const Scenario& scenario) const {
+    return std::none_of(std::begin(switch_rows), std::end(switch_rows), [&](const SwitchRow& row) {
+        return is_on_in_one_version(row, as_in(scenario), scenario.setup.raft);
+    });
+}
+
+void GuestRaft::use_common_switches(Scenario& scenario) const {
+    RaftSettings& raft = scenario.setup.raft;
+    for (const SwitchRow& row : switch_rows)
+        if (is_on_in_one_version(row, as_in(scenario), raft))
+            raft.*row.in_scenario = is_on(row, as_in(scenario), raft);
+    // The language has no leases without check-quorum.
+    if (!raft.check_quorum && raft.reads == ReadMethod::lease) raft.reads = ReadMethod::index;
 }
 
 bool GuestRaft::has(Feature feature) const {
@@ -208,11 +247,14 @@ raft::QuorumSizes GuestRaft::quorums() const {
 kv::ConsensusFactory GuestRaft::factory() {
     return [this, declared = adapter_.options()](raft::Settings settings) {
         settings.options = option_values(declared, settings.options);
-        // An adapter may read a switch without declaring it. It gets the default, not our guess.
-        if (!has(Feature::pre_vote) && !has(Feature::no_pre_vote))
-            settings.pre_vote = raft::Switch::on;
-        if (!has(Feature::check_quorum) && !has(Feature::no_check_quorum))
-            settings.check_quorum = raft::Switch::on;
+        for (const SwitchRow& row : switch_rows) {
+            // An adapter may read a switch without declaring it. It gets the default, not our
+            // guess. And a version gets its fixed value, even if the other version can switch.
+            if (!has(row.off))
+                settings.*row.of_server = raft::Switch::on;
+            else if (!has(row.on) && settings.mixes_versions)
+                settings.*row.of_server = raft::Switch::off;
+        }
         return std::make_unique<raft::guest::Guest>(adapter_, settings, make_real_folder);
     };
 }
@@ -259,10 +301,9 @@ Duration GuestRaft::min_election_timeout() const {
 std::set<std::string> GuestRaft::fit(Scenario& scenario) const {
     if (const GuestRaft& mixed = as_in(scenario); &mixed != this) return mixed.fit(scenario);
     RaftSettings& raft = scenario.setup.raft;
-    // If the adapter says nothing, either may be true. A Raft without them has to achieve less.
-    raft.pre_vote = has(Feature::pre_vote) && (raft.pre_vote || !has(Feature::no_pre_vote));
-    raft.check_quorum =
-        has(Feature::check_quorum) && (raft.check_quorum || !has(Feature::no_check_quorum));
+    // The checks may rely on a switch only if each version has it on.
+    for (const SwitchRow& row : switch_rows)
+        raft.*row.in_scenario = is_on(row, *this, raft) && !is_on_in_one_version(row, *this, raft);
     if (raft.reads == ReadMethod::lease && !has(Feature::leases)) raft.reads = ReadMethod::index;
     if (raft.reads == ReadMethod::index && !has(Feature::read_index)) raft.reads = ReadMethod::log;
     leave_out_steps(scenario, unsupported_features(scenario.setup));

@@ -4,6 +4,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "kv/cluster/cluster.hpp"
 #include "raft/guest/adapter.hpp"
@@ -32,6 +33,13 @@ class GuestRaft {
     bool is_mixed() const { return common_ != nullptr; }
     // Returns mixed() if the scenario upgrades or downgrades a server, and otherwise this Raft.
     const GuestRaft& as_in(const Scenario& scenario) const;
+    // Returns the old and the new version if is_mixed(), and otherwise an empty list.
+    const std::vector<GuestRaft>& versions() const { return versions_; }
+    // Returns false if the scenario runs two versions, and only one of them gets its `pre-vote` or
+    // its `check-quorum`.
+    bool has_same_switches(const Scenario& scenario) const;
+    // Changes such a setting to the value that both versions can run with.
+    void use_common_switches(Scenario& scenario) const;
 
     // Returns "libmine 1.4.0".
     std::string title() const;
@@ -76,6 +84,7 @@ class GuestRaft {
     raft::guest::Adapter adapter_;
     std::shared_ptr<const GuestRaft> mixed_;
     std::shared_ptr<const CommonGround> common_;  // owns the declarations of a mixed Raft
+    std::vector<GuestRaft> versions_;
 };
 
 // Removes a planted bug and the `must` that expects it, so that the scenario tests another Raft for

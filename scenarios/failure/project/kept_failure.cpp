@@ -41,6 +41,7 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         example.options.strict = options.value("strict", false);
         example.options.fail_on = raft::gravity_named(options.value("fail_on", ""));
         example.raft = json.value("raft", "");
+        example.saved_by = json.value("version", "");
         example.symptom = json.value("symptom", "");
         example.defaults = json.value("raft_defaults", OptionValues());
         example.upgrade_from = json.value("raft_source", Json::object()).value("upgrade_from", "");

@@ -26,6 +26,7 @@ struct KeptExample {
     std::string symptom{};                // the ID with which the failure began; empty if unknown
     OptionValues defaults{};              // the defaults of the adapter's options when it was found
     std::string upgrade_from{};           // the old version, if one of its scenarios has upgrades
+    std::string saved_by{};               // the version of Whitewater that has found it
 
     // Adds the `known`, `strict`, and `fail_on` with which the example failed to `today`, which is
     // a RunOptions or a SavedOptions.

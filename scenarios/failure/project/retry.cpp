@@ -28,7 +28,10 @@ class Retrier {
     // failure.
     RetryResult run() {
         std::vector<Scenario> others = example_.forms;
-        for (Scenario& form : others) keep_defaults(form, example_.defaults, runner_.guest);
+        for (Scenario& form : others) {
+            keep_defaults(form, example_.defaults, runner_.guest);
+            keep_switches(form, example_.saved_by, runner_.guest);
+        }
         const Scenario shortest = others.front();
         others.erase(others.begin());
         if (!reproduces_in({shortest})) {

@@ -40,7 +40,7 @@ constexpr std::pair<std::uint64_t, std::uint64_t> flags_of_switches[] = {
 std::uint64_t common_flags(std::uint64_t first, std::uint64_t second) {
     const std::uint64_t either = first | second;
     std::uint64_t common = (first & second) | (either & flags_of_either);
-    // hashicorp/raft 1.6 has no pre-vote, and 1.7 can switch it. Together, they run without it.
+    // hashicorp/raft 1.6 has no pre-vote, and 1.7 can switch it. Only "off" suits them both.
     for (const auto& [switchable, fixed] : flags_of_switches)
         if ((either & switchable) != 0) common |= either & fixed;
     return common;

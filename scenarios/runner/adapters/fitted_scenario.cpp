@@ -86,6 +86,7 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
     note_steps(lacking);
     leave_out_clauses(lacking);
     cover_own_election();
+    cover_versions();
     cover_restarts();
     if (guest->adapter().needs(WW_NEEDS_SAVES_FIRST))
         exemptions_.push_back({"needs.saves-first", "the order of actions",
@@ -135,6 +136,16 @@ void FittedScenario::cover_own_election() {
                      std::max(raft.election.max, raft.own_election.max)};
 }
 
+// hashicorp/raft 1.6 has no pre-vote, and 1.7 has it on by default. An operator who upgrades n1
+// gets it there, although the checks can't rely on it. So the servers start with the written
+// switches, and each version takes those that it supports.
+void FittedScenario::cover_versions() {
+    if (!guest_->is_mixed()) return;
+    first_setup_ = fitted_->setup;
+    first_setup_->raft.pre_vote = written_.setup.raft.pre_vote;
+    first_setup_->raft.check_quorum = written_.setup.raft.check_quorum;
+}
+
 // After `restart n1 with pre-vote off`, n1 may disturb the leader, although the setup has pre-vote.
 // So the checks get the weakest value that any server may have.
 void FittedScenario::cover_restarts() {
@@ -174,7 +185,13 @@ void FittedScenario::note_settings() {
         const std::string_view name = row.part().empty() ? row.words : row.part();
         exemptions_.push_back(
             for_lack_of(*need, fmt::format("setting.{}", name), fmt::format("'{}'", row.words)));
-        if (!row.uses.guests.only_tunes && need != Feature::read_index) has_missed_setting_ = true;
+        const std::vector<GuestRaft>& versions = guest_->versions();
+        const auto has_need = [&need](const GuestRaft& version) { return version.has(*need); };
+        const bool is_switch = row.uses.guests.if_off.has_value();
+        if (is_switch && std::any_of(versions.begin(), versions.end(), has_need))
+            exemptions_.back().reason = "only one of the two versions can run with this value";
+        else if (!row.uses.guests.only_tunes && need != Feature::read_index)
+            has_missed_setting_ = true;
     }
 }
 

@@ -54,6 +54,7 @@ class FittedScenario {
   private:
     void leave_out_clauses(const std::set<Feature>& lacking);
     void cover_own_election();
+    void cover_versions();
     void cover_restarts();
     void note_settings();
     void note_timeouts();

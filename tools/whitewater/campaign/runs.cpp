@@ -186,7 +186,8 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
         .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
     // The budgets assume that all servers have the same settings.
     const bool has_same_settings =
-        std::none_of(scenario.steps.begin(), scenario.steps.end(), scenarios::new_settings_in);
+        std::none_of(scenario.steps.begin(), scenario.steps.end(), scenarios::new_settings_in) &&
+        (!options_.guest || options_.guest->raft().has_same_switches(scenario));
     if (!is_measured(assignment.seed) || !has_same_settings) {
         if (notes_features(assignment.seed))
             return simulate_with_features(scenario, task, assignment);

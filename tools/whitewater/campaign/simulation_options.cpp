@@ -286,9 +286,13 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
         options.left_out = keep_runnable_by_our_raft(scenarios);
         return std::nullopt;
     }
-    for (scenarios::Scenario& scenario : scenarios)
-        keep_defaults(scenario, verdict_beside(scenario.source.file).defaults,
+    for (scenarios::Scenario& scenario : scenarios) {
+        const SavedVerdict saved = verdict_beside(scenario.source.file);
+        keep_defaults(scenario, saved.defaults, &options.guest->raft());
+        // A trace has no verdict beside it.
+        keep_switches(scenario, saved.saved_by.empty() ? options.failure_saved_by : saved.saved_by,
                       &options.guest->raft());
+    }
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program())
         options.persistent_workers = std::make_shared<PersistentWorkers>();

@@ -44,6 +44,7 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
     failure.is_trace = true;
     failure.scenario.setup.seed = seed;
+    failure.saved.saved_by = trace.value().version;
     failure.saved.raft = trace.value().raft;
     failure.saved.terms.add(trace.value().raft_flags);
     failure.saved.options.known = {known.begin(), known.end()};
@@ -199,6 +200,7 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options) {
     options.terms.add(file.saved.terms.flags());
+    options.failure_saved_by = file.saved.saved_by;
     if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
     if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {
         Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);

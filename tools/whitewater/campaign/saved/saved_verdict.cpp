@@ -51,6 +51,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
         saved.test_command = json.value("test_command", "");
         saved.defaults = json.value("raft_defaults", scenarios::OptionValues());
+        saved.saved_by = json.value("version", "");
         saved.fingerprint = json.value("fingerprint", "");
         if (saved.id == scenarios::failed_property) saved.of_property = property_in(finding);
         saved.terms = terms_in(json);

@@ -37,6 +37,7 @@ struct SavedVerdict {
     // For a failure of a test's own property, which only that test could find again.
     std::optional<scenarios::Finding> of_property;
     std::string fingerprint;  // of the run, in hexadecimal digits
+    std::string saved_by;     // the version of Whitewater
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {
