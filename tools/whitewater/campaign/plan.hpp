@@ -51,6 +51,7 @@ struct Plan {
     std::vector<ScenarioText> scenarios;
     bool asks_for_snapshots = false;             // one of those does; only `run` needs this
     std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
+    std::vector<std::string> untested_changes;   // files that differ from the old version
     VerdictOptions options;
     bool is_swarm = false;
     bool has_planned_failure = false;  // it is the first run of the first shard

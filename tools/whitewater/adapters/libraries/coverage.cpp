@@ -25,12 +25,6 @@ std::optional<CoveredFunction> function_in(const std::string& row) {
     return function;
 }
 
-bool matches_any(const std::vector<std::string>& patterns, const std::string& file) {
-    return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
-        return ::fnmatch(pattern.c_str(), file.c_str(), 0) == 0;
-    });
-}
-
 Result<std::vector<CoveredFunction>> functions_in(std::string_view table) {
     std::vector<CoveredFunction> functions;
     std::istringstream rows{std::string(table)};
@@ -52,6 +46,12 @@ Result<std::string> table_of_counters(const BuiltAdapter& adapter, const std::st
 }
 
 }  // namespace
+
+bool matches_any(const std::vector<std::string>& patterns, const std::string& file) {
+    return std::any_of(patterns.begin(), patterns.end(), [&](const std::string& pattern) {
+        return ::fnmatch(pattern.c_str(), file.c_str(), 0) == 0;
+    });
+}
 
 Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
                                                    const std::string& counters) {

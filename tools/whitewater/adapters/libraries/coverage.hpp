@@ -19,6 +19,9 @@ struct CoveredFunction {
     std::set<std::uint64_t> missed_lines{};  // those with a statement that never ran
 };
 
+// Returns true if the file matches one of these patterns of library.json.
+bool matches_any(const std::vector<std::string>& patterns, const std::string& file);
+
 // Adds up the counters that runs have saved in the folder, and returns each function's counts.
 Result<std::vector<CoveredFunction>> read_coverage(const BuiltAdapter& adapter,
                                                    const std::string& counters);

@@ -122,6 +122,7 @@ Result<LibraryManifest> manifest_of(const std::string& raft) {
         field("version").get_to(manifest.version);
         if (json.contains("toolchain")) field("toolchain").get_to(manifest.version_command);
         if (json.contains("replaced")) field("replaced").get_to(manifest.replaced);
+        if (json.contains("unused")) field("unused").get_to(manifest.unused);
         if (json.contains("checkout")) field("checkout").get_to(manifest.checkout);
         if (json.contains("preparation")) field("preparation").get_to(manifest.preparation);
         if (json.contains("tried")) field("tried").get_to(manifest.tried);

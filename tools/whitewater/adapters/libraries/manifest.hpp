@@ -25,6 +25,8 @@ struct LibraryManifest {
     std::vector<std::string> checkout{};  // files by which `init` recognizes a checkout or a fork
     std::string preparation{};  // a shell command that makes a fresh checkout ready for the builder
     std::vector<std::string> tried{};  // the oldest and the newest version that are known to work
+    // Patterns of a checkout's files that no run executes, whatever the adapter's options are.
+    std::vector<std::string> unused{};
 
     bool is_shipped() const { return name.starts_with('@'); }
 };

@@ -3,7 +3,9 @@
 
 #include <filesystem>
 
+#include "tools/whitewater/adapters/libraries/coverage.hpp"
 #include "tools/whitewater/campaign/base/base.hpp"
+#include "tools/whitewater/campaign/base/project_copy.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -26,6 +28,21 @@ std::string lasting_name_of(const Base& old_version) {
     }
     const std::string& commit = old_version.sources->base.commit;
     return commit.empty() ? old_version.name : commit;
+}
+
+// Returns the files that differ between two checkouts of a library, but that its adapter never
+// runs. The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
+// net_transport.go has changed the format on the wire.
+std::vector<std::string> untested_changes(const Guest& upgraded) {
+    const std::filesystem::path old_checkout = upgraded.old_version().source().checkout;
+    const std::string& checkout = upgraded.source().checkout;
+    if (old_checkout.empty() || checkout.empty()) return {};
+    std::vector<std::string> names;
+    for (const auto& [name, file] : files_of({checkout}))
+        if (matches_any(upgraded.built()->manifest.unused, name) &&
+            content_of(file) != content_of(old_checkout / name))
+            names.push_back(name);
+    return names;
 }
 
 }  // namespace
@@ -52,6 +69,7 @@ std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::s
     const auto guest = guest_upgraded_from(options.upgrade_from, options, directory);
     if (!guest) return guest.errors();
     options.guest = guest.value();
+    options.untested_changes = untested_changes(*options.guest);
     return {};
 }
 
