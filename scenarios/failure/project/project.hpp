@@ -31,6 +31,7 @@ struct Project {
         ProjectValue search;
         ProjectValue scenario_seeds;
         ProjectValue base{};
+        ProjectValue upgrade_from{};
     };
     struct Known {
         ProjectValue failure;

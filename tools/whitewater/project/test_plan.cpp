@@ -9,6 +9,7 @@
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/programs/pipe.hpp"
+#include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/upgrade/old_version.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -96,10 +97,12 @@ class TestPlanner {
         if (!errors_.empty()) return;
 
         Project::Profile profile = profiles[chosen];
-        // Compare with the version that whitewater.toml names only if that file's Raft is tested,
-        // and not one from the command line.
-        if (uses_raft_of_project(parsed_)) base_ = profile.base;
-        base_ = given_or("base", base_);
+        // The versions that whitewater.toml names are those of that file's Raft, and not of one
+        // from the command line.
+        if (!uses_raft_of_project(parsed_)) profile.base = profile.upgrade_from = {};
+        base_ = given_or("base", profile.base);
+        old_version_ = given_or("upgrade-from", profile.upgrade_from);
+        plan_.options.upgrade_from = old_version_.text;
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
         // would keep the profile's seeds, and not search fresh ones.
@@ -169,7 +172,7 @@ class TestPlanner {
     }
 
     void open_raft() {
-        if (has_base() || !kept_upgrades().empty()) Guest::keep_versions_apart();
+        if (has_base() || old_version_ || !kept_upgrades().empty()) Guest::keep_versions_apart();
         take_errors_of_build("the change", open_raft_of(project_, parsed_, plan_.options));
     }
 
@@ -206,25 +209,43 @@ class TestPlanner {
         for (const scenarios::KeptExample& example : kept_upgrades())
             if (errors_.empty()) errors_ = open_old_version_of(example);
         if (!errors_.empty()) return;
-        take_errors_of_build("the old version", add_old_version(plan_.options));
+        leave_out_kept_without_old_version();
+        Mistakes errors = add_old_version(plan_.options);
+        for (Diagnostic& error : errors)
+            if (error.place.file == "--upgrade-from") error = old_version_.mistake(error.message);
+        take_errors_of_build("the old version", errors);
     }
 
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
         // The change, its base, its build for coverage, and --upgrade-from need a place, too.
         constexpr std::size_t most_versions = programs::most_open_pipes - 4;
-        std::shared_ptr<Guest>& guest = plan_.kept_upgrades[example.upgrade_from];
-        if (plan_.kept_upgrades.size() > most_versions)
-            return {about(
-                example.folder,
-                fmt::format("kept failures can upgrade from at most {} versions", most_versions))};
-        if (guest == nullptr) {
-            const auto opened = guest_upgraded_from(example.upgrade_from, plan_.options);
-            if (!opened)
-                return {about(example.folder, "this failure needs its old version, but " +
-                                                  opened.errors().front().message)};
-            guest = opened.value();
+        const std::string& name = example.upgrade_from;
+        if (!plan_.kept_upgrades.contains(name) && !why_missing_.contains(name)) {
+            if (plan_.kept_upgrades.size() + why_missing_.size() == most_versions)
+                return {about(example.folder,
+                              fmt::format("kept failures can upgrade from at most {} versions",
+                                          most_versions))};
+            const auto opened = guest_upgraded_from(name, plan_.options);
+            if (opened) plan_.kept_upgrades[name] = opened.value();
+            if (!opened) why_missing_[name] = opened.errors().front().message;
         }
-        return mistakes_in(project_, {{.examples = {example}}}, &guest->raft());
+        if (why_missing_.contains(name)) return {};
+        return mistakes_in(project_, {{.examples = {example}}}, &plan_.kept_upgrades[name]->raft());
+    }
+
+    // A failure was kept with its old version on a branch, which has since been squashed. Nobody
+    // can build that commit any longer, but the other tests are still worth running.
+    void leave_out_kept_without_old_version() {
+        const auto leave_out = [this](const scenarios::KeptExample& example) {
+            const auto why = why_missing_.find(example.upgrade_from);
+            if (why == why_missing_.end()) return false;
+            plan_.untried_kept.push_back(
+                {scenarios::not_applicable, example.folder,
+                 "this kept failure can't be tried without its old version: " + why->second});
+            return true;
+        };
+        for (scenarios::KeptFailure& kept : plan_.kept) std::erase_if(kept.examples, leave_out);
+        std::erase_if(plan_.kept, [](const auto& kept) { return kept.examples.empty(); });
     }
 
     // Opens the version to compare with, if the command line or the profile names one. An error is
@@ -262,6 +283,8 @@ class TestPlanner {
     const Project& project_ = plan_.project;
     Parsed parsed_;
     ProjectValue base_;
+    ProjectValue old_version_;
+    std::map<std::string, std::string> why_missing_;  // by the old versions that can't be opened
     Mistakes errors_;
 };
 
@@ -272,8 +295,11 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     for (const scenarios::Scenario& scenario : plan.scenarios)
         inputs.push_back(scenario.source.file);
     std::error_code ignored;
-    for (const scenarios::KeptFailure& kept : plan.kept)
-        for (const auto& file : std::filesystem::recursive_directory_iterator(kept.folder, ignored))
+    std::vector<std::string> folders;
+    for (const scenarios::KeptFailure& kept : plan.kept) folders.push_back(kept.folder);
+    for (const scenarios::Exemption& kept : plan.untried_kept) folders.push_back(kept.what);
+    for (const std::string& folder : folders)
+        for (const auto& file : std::filesystem::recursive_directory_iterator(folder, ignored))
             inputs.push_back(file.path());
     return output_errors(inputs, outputs_given(parsed, {"junit", "markdown"}));
 }
@@ -285,6 +311,9 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const Mistakes errors = TestPlanner(plan, parsed).read(); !errors.empty())
         return report_errors(errors);
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
+    // These come first, because a brief summary names only a few.
+    std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
+    left_out.insert(left_out.begin(), plan.untried_kept.begin(), plan.untried_kept.end());
     // Each random scenario has clients, which a student's Raft serves only from part B on.
     const Guest* guest = plan.options.guest.get();
     if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)

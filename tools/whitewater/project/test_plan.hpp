@@ -16,6 +16,8 @@ struct TestPlan {
     std::vector<scenarios::KeptFailure> kept;
     // The Raft with each old version from which a kept failure upgrades, by that version's name.
     std::map<std::string, std::shared_ptr<Guest>> kept_upgrades;
+    // The kept examples whose old version can't be opened. They are no part of `kept`.
+    std::vector<scenarios::Exemption> untried_kept;
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 

@@ -25,7 +25,7 @@ using Keys = std::vector<std::string_view>;
 const Keys top_keys = {"raft",    "command",   "source",       "version", "build",
                        "fail-on", "scenarios", "set",          "options", "profile",
                        "known",   "format",    "base-fallback"};
-const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base"};
+const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base", "upgrade-from"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
 // A limit that prevents a stack overflow, because toml++ recurses for each dot in a key.
@@ -194,7 +194,8 @@ class ProjectParser {
         check_keys(table, profile_keys);
         return {text_in(table.get("seeds"), "1..1000"), text_in(table.get("search"), "2h"),
                 text_in(table.get("scenario-seeds"), "1..10"),
-                text_in(table.get("base"), "origin/main...")};
+                text_in(table.get("base"), "origin/main..."),
+                text_in(table.get("upgrade-from"), "v1.6.1")};
     }
 
     // Reads one [[known]] entry, which accepts a failure. It must name either a kept failure or an
