@@ -320,9 +320,9 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
         const Result<Bytes> copy = read_file(used.file);
         return original && copy && original.value() == copy.value();
     };
-    // ends_with() lets "v1.6.0" agree with "1.6.0". An empty version agrees with any other.
-    const bool has_version = named.version.empty() || named.version.ends_with(used.version) ||
-                             used.version.ends_with(named.version);
+    // An empty version agrees with any other.
+    const bool has_version = named.version.empty() || used.version.empty() ||
+                             without_v(named.version) == without_v(used.version);
     // A replay from a failure's folder puts a `cd` in front of the project's command.
     const std::string from_here =
         fmt::format("cd {} && {}", shell_word("./" + project.path_of(".")), named.command);

@@ -20,10 +20,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::string_view without_v(std::string_view version) {
-    return version.substr(version.starts_with('v') ? 1 : 0);
-}
-
 std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
     const std::string& version = request.version;
     const auto is_allowed = [](unsigned char c) {
@@ -96,6 +92,10 @@ Result<std::uint64_t> build_in(const fs::path& out, const LibraryManifest& manif
 }
 
 }  // namespace
+
+std::string_view without_v(std::string_view version) {
+    return version.substr(version.starts_with('v') ? 1 : 0);
+}
 
 bool is_exact_version(const std::string& version) {
     const std::string_view numbers =

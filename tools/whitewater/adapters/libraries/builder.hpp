@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "tools/whitewater/adapters/libraries/build_process.hpp"
@@ -29,6 +30,8 @@ struct BuiltAdapter {
 // standard error, where the builder also prints its errors.
 Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request);
 
+// Returns "1.6.0" for "v1.6.0", which is the same version.
+std::string_view without_v(std::string_view version);
 // Returns false for a version whose meaning may change, such as "latest", "main", or "v1.7".
 bool is_exact_version(const std::string& version);
 
