@@ -114,6 +114,8 @@ endforeach()
 whitewater_script(guests/python guests TIER ci ${run_example} python ${guests}/python)
 
 whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
+whitewater_script(libraries/checkouts guests TIER ci
+  COMMAND ${tests}/raft/guest/libraries/checkouts ${whitewater})
 whitewater_script(libraries/versions libraries TIER all COMMAND ${with_rust} ${with_jvm}
   ${tests}/raft/guest/libraries/versions ${whitewater} ${guests}/versions)
 

@@ -10,11 +10,13 @@
 #include <charconv>
 #include <chrono>
 #include <cstdlib>
+#include <fstream>
 #include <map>
 
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -92,6 +94,21 @@ std::optional<fs::path> BuildCache::find(const std::string& name) const {
     if (!fs::exists(entry) || fs::is_empty(entry)) return std::nullopt;
     fs::last_write_time(entry, fs::file_time_type::clock::now(), may_be_read_only);
     return entry;
+}
+
+fs::path BuildCache::note_for(std::uint64_t inputs) const {
+    return folder_ / fmt::format(".result-{:016x}", inputs);
+}
+
+void BuildCache::note_result(std::uint64_t inputs, std::uint64_t result) const {
+    FileWriter note(note_for(inputs));
+    note.write(std::to_string(result));
+    note.commit();  // if this fails, the next command only builds again
+}
+
+std::optional<std::uint64_t> BuildCache::noted_result(std::uint64_t inputs) const {
+    std::uint64_t result = 0;
+    return std::ifstream(note_for(inputs)) >> result ? std::optional(result) : std::nullopt;
 }
 
 void BuildCache::lock(const std::string& build) {

@@ -23,6 +23,11 @@ class BuildCache {
     // in the cache while this process lives. Returns nullopt if there is none.
     std::optional<std::filesystem::path> find(const std::string& name) const;
 
+    // Notes that a build from these inputs has written a file with the hash `result`. Does nothing
+    // if the cache is read-only.
+    void note_result(std::uint64_t inputs, std::uint64_t result) const;
+    std::optional<std::uint64_t> noted_result(std::uint64_t inputs) const;
+
     // Takes the lock with this name, so that two processes don't build the same adapter at once.
     // The destructor releases it. Does nothing if the cache is read-only.
     void lock(const std::string& build);
@@ -37,6 +42,8 @@ class BuildCache {
     void remove_unused() const;
 
   private:
+    std::filesystem::path note_for(std::uint64_t inputs) const;
+
     std::filesystem::path folder_ = folder();
     std::filesystem::path build_folder_;
     int lock_ = -1;

@@ -9,6 +9,7 @@
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/libraries/build_cache.hpp"
 #include "tools/whitewater/adapters/libraries/build_jobs.hpp"
+#include "tools/whitewater/adapters/libraries/checkout_hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -53,6 +54,22 @@ std::optional<std::uint64_t> hash_of_sources(const LibraryManifest& manifest,
     const std::uint64_t adapter =
         hash_text(without_v(request.version), hash_of_tree(manifest.folder));
     return combine(adapter, hash_of_tree(manifest.builder.parent_path()));
+}
+
+// Returns a hash of all that a shipped adapter's build of a checkout reads on this machine, or
+// nullopt if that is unknown.
+std::optional<std::uint64_t> hash_of_inputs(const LibraryManifest& manifest,
+                                            const BuildRequest& request,
+                                            const std::string& toolchain) {
+    if (request.checkout.empty()) return std::nullopt;
+    const std::optional<std::uint64_t> ours = hash_of_sources(manifest, {});
+    const auto checkout = ours ? hash_of_checkout(request.checkout) : std::nullopt;
+    if (!checkout) return std::nullopt;
+    // The program's time stands for the rest of its installation, such as whitewater.h.
+    std::error_code ignored;
+    const auto installed = fs::last_write_time("/proc/self/exe", ignored).time_since_epoch();
+    return hash_text(fmt::format("{} {} {} {} {}", *ours, *checkout, installed.count(),
+                                 request.has_coverage, toolchain));
 }
 
 std::string builder_command(const LibraryManifest& manifest,
@@ -124,8 +141,8 @@ std::optional<std::string> run_builder(const LibraryManifest& manifest,
 }
 
 // Returns the adapter from the cache, and builds it first if it is missing. An entry is named after
-// the toolchain and the sources. If we can't know all sources, as for a user's checkout, the
-// builder always runs, and the entry is named after the built file.
+// the toolchain and the sources. For a user's adapter or checkout, it is named after the built file
+// instead, and the builder runs unless the cache knows the result of the very same inputs.
 Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest request) {
     if (const std::optional<Diagnostic> mistake = mistake_in(request)) return *mistake;
     // Naming the default version must find the same entry of the cache as naming none.
@@ -141,16 +158,24 @@ Result<BuiltAdapter> build_adapter(const LibraryManifest& manifest, BuildRequest
     };
     try {
         BuildCache cache;
-        const auto cached = [&] {
-            return sources ? cache.find(entry_for(*sources)) : std::nullopt;
+        const std::optional<std::uint64_t> inputs = hash_of_inputs(manifest, request, toolchain);
+        const auto cached = [&]() -> std::optional<BuiltAdapter> {
+            const std::optional<std::uint64_t> hash =
+                inputs ? cache.noted_result(*inputs) : sources;
+            const std::optional<fs::path> entry =
+                hash ? cache.find(entry_for(*hash)) : std::nullopt;
+            if (!entry) return std::nullopt;
+            return BuiltAdapter{manifest, adapter_in(*entry), *hash};
         };
         // Wait for any process that is building the same adapter, and then look in the cache again.
         if (!cached()) cache.lock(manifest.folder / (request.version + ":" + request.checkout));
-        if (const auto build = cached())  // so `sources` has a value
-            return BuiltAdapter{manifest, adapter_in(*build), *sources};
+        if (const std::optional<BuiltAdapter> adapter = cached()) return *adapter;
         const Result<std::uint64_t> file = build_in(cache.begin_entry(), manifest, request);
         if (!file) return file.errors();
         const std::uint64_t hash = sources.value_or(file.value());
+        // If the user has saved a file during the build, nobody knows which version it has read.
+        if (inputs && inputs == hash_of_inputs(manifest, request, toolchain))
+            cache.note_result(*inputs, hash);
         return BuiltAdapter{manifest, adapter_in(cache.end_entry(entry_for(hash))), hash};
     } catch (const std::system_error& error) {
         return about("--raft", fmt::format("cannot keep the build of {} in {}: {}; set "
