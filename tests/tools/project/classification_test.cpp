@@ -1,0 +1,158 @@
+// Each classification of a failure, crossed with each kind of failure and each limit of ours.
+#include <gtest/gtest.h>
+
+#include "scenarios/failure/triage/change_triage.hpp"
+#include "scenarios/failure/triage/known_causes.hpp"
+#include "tests/tools/project/fake_raft.hpp"
+#include "tools/whitewater/campaign/upgrade/versions_alone.hpp"
+
+namespace whitewater::scenarios::classification_test {
+namespace {
+
+using enum FakeRaft::Luck;
+
+constexpr std::uint64_t budget = 24'000'000;
+
+constexpr FakeEnd healthy;
+// It is healthy, too, but has more events than a trial gets at first.
+constexpr FakeEnd busy{.events_per_second = 100'000};
+
+constexpr FakeEnd crash{"crash.sigsegv_in_tick", Verdict::safety, 3};
+constexpr FakeEnd rare_crash{"crash.sigsegv_in_tick", Verdict::safety, 3, 1'000, 12};
+constexpr FakeEnd hang{"hang.in_tick", Verdict::safety, 3};
+constexpr FakeEnd stall{"recovery.no_leader", Verdict::liveness, 240};
+constexpr FakeEnd rare_stall{"recovery.no_leader", Verdict::liveness, 240, 1'000, 12};
+constexpr FakeEnd quiet_stall{"recovery.no_leader", Verdict::liveness, 240, 1};
+constexpr FakeEnd noisy_stall{"recovery.no_leader", Verdict::liveness, 240, 20'000};
+constexpr FakeEnd stale_read{"linearizability.stale_read", Verdict::not_linearizable, 5};
+
+// Our limits
+constexpr FakeEnd event_limit{.events_per_second = FakeRaft::own_limit / 2};
+constexpr FakeEnd message_limit{"flood.messages", Verdict::undecided, 2};
+constexpr FakeEnd instant_limit{"time.stands_still", Verdict::undecided, 2};
+constexpr FakeEnd checker_limit{"linearizability.undecided", Verdict::undecided, 10};
+constexpr FakeEnd memory_limit{"lost.killed", Verdict::internal_error, 2};
+
+// REQUIRES: the run has failed.
+FailedRun failure_in(const RunResult& run) {
+    const Finding& finding = run.findings.front();
+    return {.finding = finding, .pattern = {finding.id, {}, {"upgrade"}, run.figures.records}};
+}
+
+// Tests a project that has kept this failure as known.
+std::string if_kept(FakeEnd kept_end, FakeEnd end) {
+    const FailedRun kept_run = failure_in(FakeRaft(kept_end, unlucky).original_run());
+    const KeptFailure kept{.folder = "kept", .entry = Project::Known()};
+    KnownCauses causes;
+    causes.add(kept, cause_of(kept_run.pattern));
+    FailedRun failed = failure_in(FakeRaft(end, unlucky).original_run());
+    failed.is_drawn = false;
+    return causes.owner_of(failed, "a.scenario") == &kept ? "known" : "new";
+}
+
+// Tests a change against its base, with one run.
+std::string with_base(FakeEnd base_end, FakeEnd change_end) {
+    const bool is_fix = FakeRaft(change_end, unlucky).original_run().findings.empty();
+    FakeRaft change(change_end, is_fix ? lucky : unlucky);
+    FakeRaft base(base_end, is_fix ? unlucky : lucky);
+    const RunResult run = change.original_run();
+    ChangeTriage triage(change, base, budget);
+    triage.add({{}, run.figures.records, is_fix ? run.fingerprint : 0},
+               is_fix ? std::vector<FailedRun>() : std::vector{failure_in(run)});
+    triage.repeat_with_base();
+    triage.decide_blatant();
+    triage.finish();
+    triage.find_effects();
+    if (is_fix) return triage.effects().fixes().empty() ? "nothing" : "fixed";
+    const Attribution attribution = triage.attribution_of(failure_in(run));
+    if (attribution == Attribution::unattributed) return "inconclusive";
+    return attribution == Attribution::old ? "pre-existing" : "new";
+}
+
+// Returns whose failure it is, if a cluster with both versions has it.
+std::string in_upgrade(FakeEnd old_end, FakeEnd new_end, FakeEnd mixed_end) {
+    FakeRaft mixed(mixed_end, unlucky);
+    FakeRaft old_alone(old_end, lucky);
+    FakeRaft new_alone(new_end, lucky);
+    const FailedRun failed = failure_in(mixed.original_run());
+    if (!is_comparable(failed.finding.verdict)) return "no verdict";
+    return name_of(
+        tools::judge_upgrade(suspect_of(failed), {mixed, old_alone, new_alone}, budget).owner);
+}
+
+TEST(Classification, EachKindOfFailureBelongsToTheVersionsThatHaveIt) {
+    struct Row {
+        const char* name;
+        FakeEnd end;
+        // The classification if the failure is in:
+        const char* both = "pre-existing";
+        const char* change = "new";
+        const char* base = "fixed";
+        const char* mixed_cluster = "upgrade";
+        const char* old_version = "old_version";
+    };
+    const std::vector<Row> rows{
+        {"crash", crash},
+        {"rare crash", rare_crash},
+        {"hang", hang},
+        {"stall", stall},
+        {"rare stall", rare_stall},
+        {"quiet stall", quiet_stall},
+        {"noisy stall", noisy_stall, "pre-existing", "inconclusive", "fixed", "undecided"},
+        {"stale read", stale_read},
+        {"event limit", event_limit},
+        {"message limit", message_limit},
+        {"instant limit", instant_limit},
+        {"checker limit", checker_limit},
+        // A run without a result can't be compared, so nothing excuses it.
+        {"memory limit", memory_limit, "new", "new", "nothing", "no verdict", "no verdict"},
+    };
+    const FakeEnd other_bug{"election_safety.two_leaders", Verdict::safety};
+    for (const Row& row : rows) {
+        SCOPED_TRACE(row.name);
+        EXPECT_EQ(if_kept(row.end, row.end), "known");
+        EXPECT_EQ(if_kept(other_bug, row.end), "new");
+        EXPECT_EQ(with_base(row.end, row.end), row.both);
+        EXPECT_EQ(with_base(healthy, row.end), row.change);
+        EXPECT_EQ(with_base(row.end, healthy), row.base);
+        EXPECT_EQ(in_upgrade(healthy, healthy, row.end), row.mixed_cluster);
+        EXPECT_EQ(in_upgrade(row.end, healthy, row.end), row.old_version);
+    }
+}
+
+TEST(Classification, TheOtherVersionMayReachALimit) {
+    struct Row {
+        const char* name;
+        FakeEnd other;  // the base, or each version alone
+        FakeEnd end;
+        const char* with_base;
+        const char* in_upgrade;
+    };
+    const std::vector<Row> rows{
+        {"crash, busy", busy, crash, "inconclusive", "undecided"},
+        {"rare crash, busy", busy, rare_crash, "inconclusive", "undecided"},
+        {"stall, busy", busy, stall, "new", "upgrade"},
+        {"quiet stall, busy", busy, quiet_stall, "pre-existing", "both_versions"},
+        {"crash, event limit", event_limit, crash, "inconclusive", "undecided"},
+        {"stall, event limit", event_limit, stall, "pre-existing", "both_versions"},
+        {"crash, message limit", message_limit, crash, "inconclusive", "undecided"},
+        {"stall, message limit", message_limit, stall, "inconclusive", "undecided"},
+        {"crash, instant limit", instant_limit, crash, "inconclusive", "undecided"},
+        {"stall, instant limit", instant_limit, stall, "inconclusive", "undecided"},
+        {"crash, memory limit", memory_limit, crash, "inconclusive", "undecided"},
+        {"stall, memory limit", memory_limit, stall, "inconclusive", "undecided"},
+        // The other version gets past the time of the crash.
+        {"crash, checker limit", checker_limit, crash, "new", "upgrade"},
+        {"stale read, checker limit", checker_limit, stale_read, "new", "upgrade"},
+    };
+    for (const Row& row : rows) {
+        SCOPED_TRACE(row.name);
+        EXPECT_EQ(with_base(row.other, row.end), row.with_base);
+        EXPECT_EQ(in_upgrade(row.other, row.other, row.end), row.in_upgrade);
+    }
+    EXPECT_EQ(with_base(busy, healthy), "fixed");
+    EXPECT_EQ(with_base(healthy, busy), "nothing");
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::classification_test
