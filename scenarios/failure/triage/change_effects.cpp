@@ -67,6 +67,7 @@ void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run)
     const Suspect suspect{.run = trial.run,
                           .id = symptom.id,
                           .event = symptom.event,
+                          .time = symptom.at,
                           .known = trial.known,
                           .events = base_run.figures.records};
     auto& by_length = candidates_[group_id_of(symptom.id)];
@@ -80,18 +81,22 @@ void ChangeEffects::add_candidate(const Trial& trial, const RunResult& base_run)
 void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
     constexpr std::size_t runs_at_once = 32;
     const std::vector<RunOfChange> runs = passed_runs_to_repeat(runs_, budget);
+    TrialRepeater repeater(budget);
     while (passed_.repeated < runs.size() && spent_ < budget) {
         std::vector<Trial> trials;
         for (std::size_t i = passed_.repeated; i < runs.size() && trials.size() < runs_at_once; ++i)
             trials.push_back({runs[i].run, {}, event_limit_for_rerun(runs[i].events)});
-        const std::vector<RunResult> results = base_.run(trials);
+        std::vector<RunResult> results = base_.run(trials);
         if (results.size() < trials.size()) break;  // interrupted by Ctrl-C
-        for (const RunResult& result : results) {
+        for (std::size_t i = 0; i < results.size(); ++i) {
+            RunResult& result = results[i];
+            // A change that only saves events hasn't fixed anything.
+            const bool is_complete = repeater.complete(base_, trials[i], result);
             const RunOfChange& original = runs[passed_.repeated++];
             spent_ += result.figures.records;
             if (result.fingerprint == original.fingerprint) continue;
             ++passed_.altered;
-            add_candidate({original.run}, result);
+            if (is_complete) add_candidate({original.run}, result);
         }
     }
     is_sample_ = passed_.repeated < runs.size();

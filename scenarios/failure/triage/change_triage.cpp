@@ -28,6 +28,7 @@ Suspect suspect_of(const FailedRun& failed) {
     return {.run = failed.run,
             .id = id,
             .event = id == failed.finding.id ? failed.finding.event : 0,
+            .time = failed.finding.at,
             .known = failed.behind,
             .events = failed.pattern.events};
 }

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "scenarios/failure/triage/trial_outcome.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -21,15 +23,30 @@ constexpr std::uint64_t budget_factor_if_likely_new = 3;
 // repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
 
-// Returns the limit of events for each further run. A stalled run has many times the events of a
-// healthy one, but a limit based on the old version's run shows the stall, too. If that run ended
-// early in another failure, its length is no guide. That limit is then used only for a run that
-// never ended.
+// Returns the limit of events for each further run. If the failure is that a run reached the
+// scenario's event limit, each repetition would take minutes. So both versions then get a limit
+// that follows from the base's run, and the question is which of them keeps exceeding it.
 std::uint64_t event_limit_for(const Suspect& suspect, const RunResult& base_run) {
     const std::uint64_t events_of_base = base_run.figures.records;
-    if (suspect.id == too_many_events || (is_stall(suspect.id) && base_run.findings.empty()))
-        return event_limit_for_rerun(events_of_base);
+    if (suspect.id == too_many_events) return event_limit_for_rerun(events_of_base);
     return event_limit_for_rerun(std::max(suspect.events, events_of_base));
+}
+
+// Returns the most events that a run with the failure takes from the budget. A stalled run may have
+// a hundred times the events of a healthy one, and the budget has to last for a dozen of them. If
+// the base's run ended early in another failure, its length is no guide.
+std::uint64_t cost_limit_for(const Suspect& suspect, const RunResult& base_run) {
+    if (is_stall(suspect.id) && base_run.findings.empty())
+        return event_limit_for_rerun(base_run.figures.records);
+    return event_limit_for(suspect, base_run);
+}
+
+// Returns as much of the suspect's finding as outcome_of() needs.
+Finding finding_of_suspect(const Suspect& suspect) {
+    Finding finding;
+    finding.id = suspect.id;
+    finding.at = suspect.time;
+    return finding;
 }
 
 }  // namespace
@@ -41,6 +58,19 @@ Trial VersionComparison::Inquiry::trial(SeedChoice seeding) const {
     const bool ends_early = seeding == SeedChoice::close && suspect->event != 0;
     const std::uint64_t limit = ends_early ? 2 * suspect->event + spare_events : most_events;
     return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
+}
+
+// Returns the events that the run takes from the budget.
+std::uint64_t VersionComparison::Inquiry::cost_of(const RunResult& run) const {
+    const bool has_failure = match_in(run, suspect->id) != nullptr;
+    const std::uint64_t events = run.figures.records;
+    return overhead_of_a_run + (has_failure ? std::min(events, most_cost) : events);
+}
+
+void VersionComparison::repeat_if_inconclusive(RaftVersion& version, const Trial& trial,
+                                               const Finding& failure, RunResult& result) {
+    if (outcome_of(result, failure) == TrialOutcome::inconclusive)
+        repeater_.complete(version, trial, result);
 }
 
 // Lets the base, the version before the change, repeat each suspect's run, and returns its results.
@@ -55,7 +85,8 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
     // After Ctrl-C, there are fewer results than suspects.
     for (std::size_t i = 0; i < results.size(); ++i) {
         Suspect& suspect = *suspects[i];
-        const RunResult& base_run = results[i];
+        RunResult& base_run = results[i];
+        repeat_if_inconclusive(base_, trials[i], finding_of_suspect(suspect), base_run);
         Inquiry& inquiry = inquiries_.emplace_back(Inquiry{&suspect});
         inquiry.base_run.findings = base_run.findings;
         // A crash in other words has to wait for decide_rest(). A later run may show that the
@@ -71,7 +102,8 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
         // scenario, its result has no events.
         suspect.can_be_compared = suspect.lack_of_base.empty() || base_run.figures.records > 0;
         inquiry.most_events = event_limit_for(suspect, base_run);
-        const std::uint64_t events_of_change = std::min(suspect.events, inquiry.most_events);
+        inquiry.most_cost = cost_limit_for(suspect, base_run);
+        const std::uint64_t events_of_change = std::min(suspect.events, inquiry.most_cost);
         inquiry.cost = events_of_change + base_run.figures.records + 2 * overhead_of_a_run;
     }
     return results;
@@ -182,21 +214,29 @@ bool VersionComparison::run_and_score(const Round& round, Scoreboard& board) {
         trials.push_back(trial);
         if (trial.seeding != SeedChoice::close) change_trials.push_back(trial);
     }
-    const std::vector<RunResult> change_results = change_.run(change_trials);
-    const std::vector<RunResult> base_results = base_.run(trials);
+    std::vector<RunResult> change_results = change_.run(change_trials);
+    std::vector<RunResult> base_results = base_.run(trials);
     if (change_results.size() < change_trials.size() || base_results.size() < trials.size())
         return false;
     // The change has no result for SeedChoice::close, so its results need their own iterator.
     auto change = change_results.begin();
     for (std::size_t i = 0; i < trials.size(); ++i) {
         Inquiry& inquiry = *round[i].first;
-        std::uint64_t cost = base_results[i].figures.records + overhead_of_a_run;
+        Suspect& suspect = *inquiry.suspect;
+        RunResult& base_run = base_results[i];
+        std::uint64_t cost = 0;
         if (trials[i].seeding == SeedChoice::close) {
-            board.add_close_run(*inquiry.suspect, base_results[i]);
+            board.add_close_run(suspect, base_run);
         } else {
-            cost += change->figures.records + overhead_of_a_run;
-            board.add(*inquiry.suspect, trials[i].seeding, *change++, base_results[i]);
+            RunResult& change_run = *change++;
+            const Finding original = finding_of_suspect(suspect);
+            repeat_if_inconclusive(change_, trials[i], original, change_run);
+            const Finding* const again = match_in(change_run, suspect.id);
+            repeat_if_inconclusive(base_, trials[i], again ? *again : original, base_run);
+            board.add(suspect, trials[i].seeding, change_run, base_run);
+            cost += inquiry.cost_of(change_run);
         }
+        cost += inquiry.cost_of(base_run);
         // add_pair() has already charged the expected cost.
         inquiry.spent = inquiry.spent + cost - inquiry.cost;
         spent_ = spent_ + cost - inquiry.cost;

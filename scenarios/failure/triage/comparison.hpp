@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/failure/triage/trial_repeater.hpp"
 
 namespace whitewater::scenarios {
 
@@ -32,11 +32,13 @@ class VersionComparison {
         Suspect* suspect = nullptr;
         RunResult base_run{};           // with the original seed; only its findings
         std::uint64_t most_events = 0;  // the limit for each run
+        std::uint64_t most_cost = 0;    // of a run that has the failure
         std::uint64_t cost = 0;         // the expected events of one pair of runs
         std::uint64_t pairs = 0;        // the pairs that were started so far
         std::uint64_t spent = 0;
 
         Trial trial(SeedChoice seeding) const;
+        std::uint64_t cost_of(const RunResult& run) const;
     };
     // The evidence so far on the suspects with one group_id_of().
     struct EarlyEvidence {
@@ -46,6 +48,8 @@ class VersionComparison {
     };
     using Round = std::vector<std::pair<Inquiry*, Trial>>;
 
+    void repeat_if_inconclusive(RaftVersion& version, const Trial& trial, const Finding& failure,
+                                RunResult& result);
     void probe(Inquiry inquiry, EarlyEvidence& evidence);
     void add_pair(Inquiry& inquiry, SeedChoice seeding, Round& round);
     Round next_round(const Scoreboard& board);
@@ -55,6 +59,7 @@ class VersionComparison {
     RaftVersion& base_;
     std::uint64_t budget_;
     std::uint64_t spent_ = 0;
+    TrialRepeater repeater_{budget_};
     std::vector<Inquiry> inquiries_;
     std::size_t probed_ = 0;  // the inquiries that decide_blatant() has seen
     std::map<std::string, EarlyEvidence> evidence_;

@@ -1,6 +1,8 @@
 // Compares the IDs of findings, and the places of crashes.
 #include "scenarios/failure/triage/same_failure.hpp"
 
+#include <algorithm>
+
 #include "raft/safety/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -31,13 +33,20 @@ std::string group_id_of(const std::string& id) {
     return is_stall(id) ? "recovery" : id;
 }
 
+bool has_reached_event_limit(const RunResult& run) {
+    return std::any_of(run.findings.begin(), run.findings.end(),
+                       [](const Finding& finding) { return finding.id == too_many_events; });
+}
+
 bool is_stall(const std::string& id) {
     return raft::check_in(id) == "recovery" || id == too_many_events;
 }
 
 const Finding* match_in(const RunResult& run, const std::string& id) {
-    for (const Finding& finding : run.findings)
+    for (const Finding& finding : run.findings) {
+        if (finding.id == too_many_events && id != too_many_events) continue;
         if (group_id_of(finding.id) == group_id_of(id)) return &finding;
+    }
     return nullptr;
 }
 

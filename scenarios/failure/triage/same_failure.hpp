@@ -15,6 +15,8 @@ namespace whitewater::scenarios {
 
 inline constexpr const char* too_many_events = "events.too_many";
 
+bool has_reached_event_limit(const RunResult& run);
+
 // Returns true if the ID means that the cluster made no progress: `too_many_events`, or any ID of
 // the check `recovery`.
 bool is_stall(const std::string& id);
@@ -23,7 +25,8 @@ bool is_stall(const std::string& id);
 // a stalled cluster fails to recover.
 std::string group_id_of(const std::string& id);
 
-// Returns the finding of the run that has the same group_id_of(), or null.
+// Returns the finding of the run that has the same group_id_of(), or null. A healthy run may reach
+// the event limit, too, so that finding matches only itself.
 const Finding* match_in(const RunResult& run, const std::string& id);
 
 // Also matches a crash whose message the change has reworded, which gives it another ID.

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "scenarios/failure/triage/trial_outcome.hpp"
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -14,19 +16,6 @@ constexpr std::int64_t score_of_new = 12;
 constexpr std::int64_t score_of_old = -6;
 // Give up on a failure after this many runs of the old version have ended before its time.
 constexpr std::int64_t max_runs_cut_short = 48;
-
-// Returns true if `run` ended in another failure before it could have had `finding`. Say the old
-// version crashes at 1 s, and the change fixes that, but loses a write at 3 s. The old one may have
-// that bug, too, so this seed must not count against the change.
-bool has_ended_before(const RunResult& run, const Finding& finding) {
-    // A run that failed in a later step of the scenario did get far enough, even if it ended at an
-    // earlier time. The other run may have waited long for its step to time out.
-    const auto is_later_step = [&finding](const Finding& other) {
-        return finding.where.line != 0 && other.where.line > finding.where.line;
-    };
-    return !run.findings.empty() && run.figures.ended < finding.at &&
-           std::none_of(run.findings.begin(), run.findings.end(), is_later_step);
-}
 
 }  // namespace
 
@@ -92,11 +81,7 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
                      const RunResult& base) {
     if (!is_open(suspect)) return;
     Group& group = groups_.at(group_id_of(suspect.id));
-    const Finding* finding_of_change = match_in(change, suspect.id);
-    // A change that only sends more messages can reach the event limit before a healthy run ends.
-    if (finding_of_change != nullptr && finding_of_change->id == too_many_events &&
-        suspect.id != too_many_events && finding_of_change->at <= base.figures.ended)
-        finding_of_change = nullptr;
+    const Finding* const finding_of_change = match_in(change, suspect.id);
     // The matcher needs all of the change's IDs first. If the change has two crashes in different
     // words, the one doesn't match the other in the base.
     for (const Finding& finding : change.findings) matcher_.add_id_of_change(finding.id);
@@ -107,12 +92,12 @@ void Scoreboard::add(Suspect& suspect, SeedChoice seeding, const RunResult& chan
     // A related seed keeps the faults with which the change has failed, so it is biased against the
     // change. Once the old version has shown this ID, only fresh seeds count against the change.
     const bool is_fair = seeding == SeedChoice::fresh || !group.is_in_base;
-    // If another failure ended the base's run too early, the base may have this bug, too.
-    const bool is_cut_short =
-        finding_of_change != nullptr && !is_in_base && has_ended_before(base, *finding_of_change);
+    const bool is_cut_short = finding_of_change != nullptr && !is_in_base &&
+                              outcome_of(base, *finding_of_change) == TrialOutcome::inconclusive;
     const bool is_in_change =
         finding_of_change != nullptr && (is_in_base || is_fair) && !is_cut_short;
     if (is_cut_short) ++suspect.base_runs_cut_short;
+    suspect.base_has_reached_limit |= is_cut_short && has_reached_a_limit(base);
     for (PairedRunCounts* counts : {&suspect.pairs, &group.pairs}) {
         ++counts->count;
         if (is_in_change) ++counts->with_change;
@@ -185,8 +170,9 @@ std::string evidence_for(const Suspect& suspect, const char* change, const char*
     const PairedRunCounts& pairs = suspect.pairs;
     if (suspect.attribution == Attribution::unattributed &&
         suspect.base_runs_cut_short > pairs.with_change)
-        return fmt::format("With most seeds that reproduce it, {} hit another failure first.",
-                           base);
+        return fmt::format(
+            "With most seeds that reproduce it, {} hit {} first.", base,
+            suspect.base_has_reached_limit ? "a limit of Whitewater" : "another failure");
     if (pairs.count == 0) return "The comparison ended before it got to other seeds.";
     std::string counts =
         fmt::format("With {} more seeds, {} failed like this in {} runs, and {} in {}.",

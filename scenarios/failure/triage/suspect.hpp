@@ -50,6 +50,7 @@ struct Suspect {
     RunId run{};
     std::string id;                 // of the failure's first finding
     sim::Seq event = 0;             // of that finding; 0: unknown
+    Time time{};                    // a run has to get this far to show the failure
     std::set<std::string> known{};  // IDs of other failures that would end its run first
     std::uint64_t events = 0;       // of its run
     bool is_consequence = false;    // it follows from another failure; reported only if it is new
@@ -64,6 +65,7 @@ struct Suspect {
     PairedRunCounts pairs{};
     // The seeds with which the old version ended before the failure.
     std::int64_t base_runs_cut_short = 0;
+    bool base_has_reached_limit = false;  // a limit of ours has ended one of those
 };
 
 // Returns false for verdicts such as `nondeterministic`, which make a comparison meaningless.

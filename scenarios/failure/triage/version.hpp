@@ -9,11 +9,13 @@
 
 namespace whitewater::scenarios {
 
+inline constexpr std::uint64_t no_tighter_limit = UINT64_MAX;
+
 // One repetition of a run of the change, with any version.
 struct Trial {
     RunId run{};
-    std::set<std::string> known{};  // further words for --known
-    std::uint64_t most_events = 0;
+    std::set<std::string> known{};                 // further words for --known
+    std::uint64_t most_events = no_tighter_limit;  // the scenario's own limit applies, too
     SeedChoice seeding{};
     std::uint64_t number = 0;  // makes the seed or the delays differ from trial to trial
 };

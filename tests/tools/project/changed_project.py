@@ -44,6 +44,15 @@ def add_bug(name):
     edit("raft.c", f'BUG("{name}")', "true")
 
 
+def tick_each_millisecond():
+    edit("raft.c", "s->commit,        s->deadline,", "s->commit, s->now + 1000,")
+
+
+def stay_silent_after_restart():
+    """Lets a server that has restarted ask for no ticks, so its run has very few events."""
+    edit("raft.c", "s->now + 1000,", "s->settings.term > 0 ? 0 : s->now + 1000,")
+
+
 def files_in(folder):
     return {path: path.read_bytes() for path in Path(folder).rglob("*") if path.is_file()}
 

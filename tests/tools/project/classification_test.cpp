@@ -98,7 +98,7 @@ TEST(Classification, EachKindOfFailureBelongsToTheVersionsThatHaveIt) {
         {"stall", stall},
         {"rare stall", rare_stall},
         {"quiet stall", quiet_stall},
-        {"noisy stall", noisy_stall, "pre-existing", "inconclusive", "fixed", "undecided"},
+        {"noisy stall", noisy_stall},
         {"stale read", stale_read},
         {"event limit", event_limit},
         {"message limit", message_limit},
@@ -129,12 +129,12 @@ TEST(Classification, TheOtherVersionMayReachALimit) {
         const char* in_upgrade;
     };
     const std::vector<Row> rows{
-        {"crash, busy", busy, crash, "inconclusive", "undecided"},
+        {"crash, busy", busy, crash, "new", "upgrade"},
         {"rare crash, busy", busy, rare_crash, "inconclusive", "undecided"},
         {"stall, busy", busy, stall, "new", "upgrade"},
-        {"quiet stall, busy", busy, quiet_stall, "pre-existing", "both_versions"},
+        {"quiet stall, busy", busy, quiet_stall, "new", "upgrade"},
         {"crash, event limit", event_limit, crash, "inconclusive", "undecided"},
-        {"stall, event limit", event_limit, stall, "pre-existing", "both_versions"},
+        {"stall, event limit", event_limit, stall, "inconclusive", "undecided"},
         {"crash, message limit", message_limit, crash, "inconclusive", "undecided"},
         {"stall, message limit", message_limit, stall, "inconclusive", "undecided"},
         {"crash, instant limit", instant_limit, crash, "inconclusive", "undecided"},
@@ -143,14 +143,14 @@ TEST(Classification, TheOtherVersionMayReachALimit) {
         {"stall, memory limit", memory_limit, stall, "inconclusive", "undecided"},
         // The other version gets past the time of the crash.
         {"crash, checker limit", checker_limit, crash, "new", "upgrade"},
-        {"stale read, checker limit", checker_limit, stale_read, "new", "upgrade"},
+        {"stale read, checker limit", checker_limit, stale_read, "inconclusive", "undecided"},
     };
     for (const Row& row : rows) {
         SCOPED_TRACE(row.name);
         EXPECT_EQ(with_base(row.other, row.end), row.with_base);
         EXPECT_EQ(in_upgrade(row.other, row.other, row.end), row.in_upgrade);
     }
-    EXPECT_EQ(with_base(busy, healthy), "fixed");
+    EXPECT_EQ(with_base(busy, healthy), "nothing");
     EXPECT_EQ(with_base(healthy, busy), "nothing");
 }
 

@@ -58,10 +58,12 @@ TEST_F(ThreeStalls, TheScoresOfTwoScenariosAddUp) {
     EXPECT_EQ(old.attribution, Attribution::old);
 }
 
-TEST_F(ThreeStalls, ARunThatOutlastsTheBaseCountsButABusyOneDoesnt) {
+TEST_F(ThreeStalls, ARunAtTheEventLimitCountsOnlyOnceItHasStalled) {
     add_pairs(first, 20, run_until(4, too_many_events));
     EXPECT_EQ(first.pairs.with_change, 0);
     add_pairs(first, 20, run_until(15, too_many_events));
+    EXPECT_EQ(first.pairs.with_change, 0);
+    add_pairs(first, 20, run_until(60, stall));
     EXPECT_EQ(first.attribution, Attribution::is_new);
 }
 

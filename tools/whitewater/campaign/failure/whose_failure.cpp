@@ -29,7 +29,10 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
     Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
                     .events = result.figures.records};
     const scenarios::Finding* const found = match_in(result, suspect.id);
-    if (found != nullptr) suspect.event = found->event;
+    if (found != nullptr) {
+        suspect.event = found->event;
+        suspect.time = found->at;
+    }
     // If the original run no longer has the failure, it was probably fixed. Then many seeds would
     // show nothing, so use only a small budget.
     const std::uint64_t events = events_to_compare(*options.guest);

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <map>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -19,8 +20,8 @@ using scenarios::UpgradeVerdict;
 namespace {
 
 // Runs each trial of one failure only once. Both comparisons ask the mixed cluster for the same
-// seeds, and its runs cost the most if they stall. Their limits of events may differ, but each is
-// enough to show the failure.
+// seeds, and its runs cost the most if they stall. Their limits of events may differ, which matters
+// only if a trial is repeated without one.
 class SharedTrials final : public scenarios::RaftVersion {
   public:
     explicit SharedTrials(scenarios::RaftVersion& version) : version_(version) {}
@@ -44,8 +45,10 @@ class SharedTrials final : public scenarios::RaftVersion {
     }
 
   private:
-    using TrialKey = std::pair<scenarios::SeedChoice, std::uint64_t>;
-    static TrialKey key(const Trial& trial) { return {trial.seeding, trial.number}; }
+    using TrialKey = std::tuple<scenarios::SeedChoice, std::uint64_t, bool>;
+    static TrialKey key(const Trial& trial) {
+        return {trial.seeding, trial.number, trial.most_events == scenarios::no_tighter_limit};
+    }
 
     scenarios::RaftVersion& version_;
     std::map<TrialKey, RunResult> done_;
