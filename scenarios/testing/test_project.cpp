@@ -116,7 +116,7 @@ const KeptFailure* TestProject::kept_failure_for(const scenarios::FailedRun& fai
             const bool may_fit = (example.cause && has_cause(failed.pattern, *example.cause)) ||
                                  ids_of(failed).contains(example.finding.id);
             if (!kept.entry || !may_fit || retry_results_.contains(example.folder)) continue;
-            if (const auto& cause = retry_result_of(example).cause) causes_->add(kept, *cause);
+            causes_->add(kept, example, retry_result_of(example));
         }
     return causes_->owner_of(failed, "");
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 namespace whitewater::scenarios {
 
@@ -17,9 +18,21 @@ constexpr RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
 
 }  // namespace
 
-void KnownCauses::add(const KeptFailure& kept, const FailureCause& cause) {
-    const auto is_wider = [&cause](const StillFailing& example) {
-        return example.cause.needs.size() < cause.needs.size();
+KeptStatus& KnownCauses::status_of(const KeptFailure& kept) {
+    for (KeptStatus& status : statuses_)
+        if (status.kept == &kept) return status;
+    return statuses_.emplace_back(KeptStatus{&kept});
+}
+
+void KnownCauses::add(const KeptFailure& kept, const KeptExample& example,
+                      const RetryResult& rerun) {
+    KeptStatus& status = status_of(kept);
+    if (rerun.cause || !rerun.has_passed) status.is_gone = false;
+    if (!rerun.cause) return;
+    const FailureCause& cause = *rerun.cause;
+    if (!status.failing) status.failing = {example.folder, rerun.finding, cause};
+    const auto is_wider = [&cause](const StillFailing& other) {
+        return other.cause.needs.size() < cause.needs.size();
     };
     const auto wider = std::find_if(still_failing_.begin(), still_failing_.end(), is_wider);
     still_failing_.insert(wider, {&kept, cause});
@@ -47,6 +60,14 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
         return example.kept;
     }
     return nullptr;
+}
+
+void KnownCauses::count_for(const KeptFailure& owner, const FailedRun& failed, std::uint64_t run) {
+    KeptStatus& status = status_of(owner);
+    // Several failures of a run may have the same owner, but the run counts once.
+    if (std::exchange(status.last_run, run) != run) ++status.runs;
+    status.ids.merge(ids_of(failed));
+    status.scenarios.insert(failed.run.scenario);
 }
 
 // Returns a sentence on why a failure isn't covered by the most similar kept one with the same

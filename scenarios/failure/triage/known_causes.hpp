@@ -3,18 +3,40 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/project/kept_failure.hpp"
+#include "scenarios/failure/project/retry.hpp"
 
 namespace whitewater::scenarios {
 
+// The state of a kept failure, as far as a test has found it out.
+struct KeptStatus {
+    // An example that still fails as it did.
+    struct Failing {
+        std::string folder;
+        Finding finding;
+        FailureCause cause;
+    };
+
+    const KeptFailure* kept = nullptr;
+    bool is_gone = true;               // until an example still fails, or can't show that it passes
+    std::optional<Failing> failing{};  // the first one
+    // These are about the runs with its cause.
+    std::uint64_t runs = 0;
+    std::optional<std::uint64_t> last_run{};
+    std::set<std::string> ids{};
+    std::set<std::size_t> scenarios{};
+};
+
 class KnownCauses {
   public:
-    // Notes the cause with which an example of `kept` still fails. `kept` must outlive this object.
-    void add(const KeptFailure& kept, const FailureCause& cause);
+    // Notes how the rerun of an example has ended. If it no longer fails, other runs with its cause
+    // aren't known. `kept` must outlive this object.
+    void add(const KeptFailure& kept, const KeptExample& example, const RetryResult& rerun);
     // Counts a run of the search, whether it has failed or not.
     void count_random_run() { ++random_runs_; }
 
@@ -23,7 +45,10 @@ class KnownCauses {
     // version covers no failure for which `is_of_upgrade` returns true.
     const KeptFailure* owner_of(const FailedRun& failed, const std::string& scenario,
                                 const std::function<bool()>& is_of_upgrade = {});
+    // Adds a failure of the run with this number to the status of its owner.
+    void count_for(const KeptFailure& owner, const FailedRun& failed, std::uint64_t run);
 
+    const std::vector<KeptStatus>& statuses() const { return statuses_; }
     // Returns a sentence on how a new failure differs from a saved one that began with the same ID.
     // Returns an empty string if there is none.
     std::string difference_from_kept(const FailurePattern& pattern) const;
@@ -36,6 +61,9 @@ class KnownCauses {
         std::uint64_t random_runs = 0;  // the random runs that failed with its cause
     };
 
+    KeptStatus& status_of(const KeptFailure& kept);
+
+    std::vector<KeptStatus> statuses_;
     std::vector<StillFailing> still_failing_;  // the most specific cause first
     std::uint64_t random_runs_ = 0;
 };

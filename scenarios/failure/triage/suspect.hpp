@@ -9,7 +9,7 @@
 //
 // If both have it equally often, the score reaches 12 with a chance of 0.04%. If the change has it
 // twice as often, that chance is 2.4%. For three times, it is 15%, and for ten times 91%.
-// change_triage.hpp describes the whole decision, with an example.
+// base_rules.cpp describes the whole decision, with an example.
 #pragma once
 
 #include <cstdint>

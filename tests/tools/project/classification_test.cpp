@@ -1,17 +1,10 @@
 // Each classification of a failure, crossed with each kind of failure and each limit of ours.
 #include <gtest/gtest.h>
 
-#include "scenarios/failure/triage/change_triage.hpp"
-#include "scenarios/failure/triage/known_causes.hpp"
-#include "tests/tools/project/fake_raft.hpp"
-#include "tools/whitewater/campaign/upgrade/versions_alone.hpp"
+#include "tests/tools/project/fake_campaign.hpp"
 
 namespace whitewater::scenarios::classification_test {
 namespace {
-
-using enum FakeRaft::Luck;
-
-constexpr std::uint64_t budget = 24'000'000;
 
 constexpr FakeEnd healthy;
 // It is healthy, too, but has more events than a trial gets at first.
@@ -33,51 +26,23 @@ constexpr FakeEnd instant_limit{"time.stands_still", Verdict::undecided, 2};
 constexpr FakeEnd checker_limit{"linearizability.undecided", Verdict::undecided, 10};
 constexpr FakeEnd memory_limit{"lost.killed", Verdict::internal_error, 2};
 
-// REQUIRES: the run has failed.
-FailedRun failure_in(const RunResult& run) {
-    const Finding& finding = run.findings.front();
-    return {.finding = finding, .pattern = {finding.id, {}, {"upgrade"}, run.figures.records}};
-}
-
 // Tests a project that has kept this failure as known.
 std::string if_kept(FakeEnd kept_end, FakeEnd end) {
-    const FailedRun kept_run = failure_in(FakeRaft(kept_end, unlucky).original_run());
-    const KeptFailure kept{.folder = "kept", .entry = Project::Known()};
-    KnownCauses causes;
-    causes.add(kept, cause_of(kept_run.pattern));
-    FailedRun failed = failure_in(FakeRaft(end, unlucky).original_run());
-    failed.is_drawn = false;
-    return causes.owner_of(failed, "a.scenario") == &kept ? "known" : "new";
+    FakeCampaign campaign({.tested = end});
+    campaign.keep_as_known(kept_end);
+    return campaign.classify_first_run();
 }
 
-// Tests a change against its base, with one run.
+// Tests a change against its base.
 std::string with_base(FakeEnd base_end, FakeEnd change_end) {
-    const bool is_fix = FakeRaft(change_end, unlucky).original_run().findings.empty();
-    FakeRaft change(change_end, is_fix ? lucky : unlucky);
-    FakeRaft base(base_end, is_fix ? unlucky : lucky);
-    const RunResult run = change.original_run();
-    ChangeTriage triage(change, base, budget);
-    triage.add({{}, run.figures.records, is_fix ? run.fingerprint : 0},
-               is_fix ? std::vector<FailedRun>() : std::vector{failure_in(run)});
-    triage.repeat_with_base();
-    triage.decide_blatant();
-    triage.finish();
-    triage.find_effects();
-    if (is_fix) return triage.effects().fixes().empty() ? "nothing" : "fixed";
-    const Attribution attribution = triage.attribution_of(failure_in(run));
-    if (attribution == Attribution::unattributed) return "inconclusive";
-    return attribution == Attribution::old ? "pre-existing" : "new";
+    return FakeCampaign({.tested = change_end, .base = base_end}).classify_first_run();
 }
 
 // Returns whose failure it is, if a cluster with both versions has it.
 std::string in_upgrade(FakeEnd old_end, FakeEnd new_end, FakeEnd mixed_end) {
-    FakeRaft mixed(mixed_end, unlucky);
-    FakeRaft old_alone(old_end, lucky);
-    FakeRaft new_alone(new_end, lucky);
-    const FailedRun failed = failure_in(mixed.original_run());
-    if (!is_comparable(failed.finding.verdict)) return "no verdict";
-    return name_of(
-        tools::judge_upgrade(suspect_of(failed), {mixed, old_alone, new_alone}, budget).owner);
+    FakeCampaign campaign({.tested = mixed_end, .old_alone = old_end, .new_alone = new_end});
+    const auto verdict = campaign.classifier().classify_upgrade(campaign.first_failure());
+    return verdict ? name_of(verdict->owner) : "no verdict";
 }
 
 TEST(Classification, EachKindOfFailureBelongsToTheVersionsThatHaveIt) {
@@ -152,6 +117,14 @@ TEST(Classification, TheOtherVersionMayReachALimit) {
     }
     EXPECT_EQ(with_base(busy, healthy), "nothing");
     EXPECT_EQ(with_base(healthy, busy), "nothing");
+}
+
+TEST(Classification, AKnownBugOfOneVersionHidesNoFailureOfTheUpgrade) {
+    for (const bool is_in_old_version : {true, false}) {
+        FakeCampaign campaign({.tested = crash, .old_alone = is_in_old_version ? crash : healthy});
+        campaign.keep_as_known(crash);
+        EXPECT_EQ(campaign.classify_first_run(), is_in_old_version ? "known" : "new");
+    }
 }
 
 }  // namespace

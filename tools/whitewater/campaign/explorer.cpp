@@ -46,11 +46,11 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                const ExploreOptions& options) {
     const SearchSource source(plan, folder.path(), &runs);
     // With fixed names, `merge` can find the folder of each failure.
-    PipelineOptions pipeline_options{.has_fixed_folder_names = true};
-    pipeline_options.is_resumed = folder.has_plan();
-    pipeline_options.shrinks = options.shrinks;
-    pipeline_options.page.emplace(folder.page_file(), PageFile::Name::by_default);
-    Pipeline pipeline(plan, source, pipeline_options);
+    const SaveOptions saving{.has_fixed_folder_names = true,
+                             .is_resumed = folder.has_plan(),
+                             .shrinks = options.shrinks};
+    Pipeline pipeline(plan, source,
+                      {saving, PageFile(folder.page_file(), PageFile::Name::by_default), options});
     Summary& summary = pipeline.summary();
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
@@ -58,22 +58,21 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::meanwhile);
     const WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
-    if (const auto code = search.run(task, pipeline)) return *code;
+    if (const auto code = search.run(task)) return *code;
     const std::string resume_command =
         fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
                     options.guest ? " " + options.guest->option() : "");
-    if (pipeline.unshrunk() > 0 && !options.is_interrupted())
+    if (pipeline.store().unshrunk() > 0 && !options.is_interrupted())
         print_err(
             "time ran out before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
-            pipeline.unshrunk(), resume_command);
-    // An incomplete search shrinks no further examples, because --resume groups its runs again.
-    const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
-    summary.list_causes(listed_causes(pipeline.find_causes(has_time), summary));
+            pipeline.store().unshrunk(), resume_command);
     if (!search.is_complete())
         summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
                                "continue with --resume");
 
-    Digest digest = summary.digest();
+    // An incomplete search shrinks no further examples, because --resume groups its runs again.
+    const auto has_time = [&] { return search.is_complete() && search.has_time_to_shrink(); };
+    Digest digest = pipeline.summarize(has_time);
     if (!search.is_complete()) digest.next = next_step("resume the search", resume_command);
     if (options.has_coverage && counts_statements(options))
         add_coverage(*options.guest, folder, digest);

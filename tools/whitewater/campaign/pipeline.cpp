@@ -1,311 +1,101 @@
-// Chooses a folder for each failure, saves and shrinks it there, and prints the result.
+// Hands each run from one stage to the next.
 #include "tools/whitewater/campaign/pipeline.hpp"
-
-#include "scenarios/search/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
 
 using scenarios::FailedRun;
-using scenarios::RunResult;
 
-namespace {
+Pipeline::Pipeline(const Plan& plan, const RunSource& source, PipelineOptions options)
+    : source_(source), options_(std::move(options)), summary_(plan) {}
 
-// Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
-SimulationOptions outlasting_interrupts(SimulationOptions options) {
-    options.is_interrupted = interrupt_with_grace();
-    return options;
+WorkerVariants::Setup Pipeline::setup_of_variants() {
+    using enum WorkerVariants::Effort;
+    return {.original_of = [this](const RunId& run) { return source_.original(run); },
+            .options = options_.simulation,
+            .effort = options_.saving.has_causes ? brief : thorough,
+            .show_comparison = [this] { options_.show_comparison(classifier_.progress()); }};
 }
-
-}  // namespace
 
 void Pipeline::count(RunRecord record) {
-    label_failures(record);
-    admit(std::move(record));
-}
-
-void Pipeline::label_failures(RunRecord& record) const {
+    const Plan& plan = summary_.plan();
     if (!record.has_failed()) record.failures.clear();
     for (FailedRun& failed : record.failures) {
         failed.run = record.run;
-        failed.is_drawn = summary_.plan().is_all_drawn(record.run.scenario);
+        failed.is_drawn = plan.is_all_drawn(record.run.scenario);
         failed.command = source_.command_for(failed);
     }
+    const std::uint64_t number = ++runs_;
+    unclassified_.emplace(number, record);
+    classifier_.add({number, record.run, record.result, std::move(record.failures),
+                     plan.name_of_scenario(record.run.scenario), record.is_of_search},
+                    *this);
 }
 
-void Pipeline::admit(RunRecord record) {
-    for (FailedRun& failed : record.failures) queue_if_first(failed);
+void Pipeline::count_run(scenarios::ClassifiedRun run) {
+    RunRecord record = std::move(unclassified_.extract(run.number).mapped());
+    for (const auto& exemption : run.exemptions) record.result.exemptions.push_back(exemption);
+    record.keep_only_failures(std::move(run.failures), run.excused);
+    for (FailedRun& failed : record.failures) store_.add(failed);
     summary_.add(record);
 }
 
-void Pipeline::admit_further(FailedRun failed) {
-    queue_if_first(failed);
-    summary_.add_failure(failed);
+void Pipeline::count_failure(const FailedRun& failed) {
+    FailedRun with_folder = failed;
+    store_.add(with_folder);
+    summary_.add_failure(with_folder);
 }
 
-// Gives the failure a folder, and queues it for saving, if it is the first with its ID and its
-// symptom. With fixed names, a later failure gets the name of a folder, too, but isn't saved.
-void Pipeline::queue_if_first(FailedRun& failed) {
-    if (failed.is_kept) return;
-    const auto [first, is_first] = first_folders_.try_emplace(
-        {failed.finding.id, options_.has_causes ? failed.pattern.symptom : ""});
-    if (options_.has_fixed_folder_names) failed.folder = fixed_folder(failed);
-    if (!is_first) return;
-    if (!options_.has_fixed_folder_names) first->second = failed.folder = unused_folder(failed);
-    unsaved_.push_back(failed);
+void Pipeline::save_progress() {
+    save_and_announce(nullptr);
+    store_.update_saved_suspects();
 }
 
-bool Pipeline::has_saved_one_like(const FailedRun& failed) const {
-    return first_folders_.contains({failed.finding.id, failed.pattern.symptom});
-}
-
-// Returns the folder for a failure of a search. The first run with an ID gets failures/ID, and
-// later ones get their seed as a suffix.
-std::string Pipeline::fixed_folder(const FailedRun& failed) {
-    std::string path = source_.folder_for(failed.finding);
-    if (taken_folders_.insert(path).second) return path;
-    return fmt::format("{}-seed-{}{}", path, failed.run.seed,
-                       failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));
-}
-
-std::string Pipeline::unused_folder(const FailedRun& failed) {
-    return unused_folder(failed, source_.folder_for(failed.finding));
-}
-
-// Reserves and returns the first of `stem`, `stem`-2, and so on that is free. After --resume, a
-// folder that an earlier process saved for the same ID counts as free.
-std::string Pipeline::unused_folder(const FailedRun& failed, const std::string& stem) {
-    const auto is_of_same_failure = [&](const FailureFolder& folder) {
-        const Result<SavedVerdict> saved = read_verdict(folder);
-        return options_.is_resumed && saved && saved.value().id == failed.finding.id;
-    };
-    for (int number = 1; !stem.empty(); ++number) {
-        const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
-        if ((!folder.has(".") || is_of_same_failure(folder)) &&
-            taken_folders_.insert(folder.path()).second)
-            return folder.path();
-    }
-    return {};
-}
-
-// Returns the folder for a cause's example. The first failure with this ID was saved only so that
-// it couldn't get lost. A shorter run gives a better report, so the example takes over that folder,
-// unless it already has another shrunk run.
-std::string Pipeline::folder_of_example(const FailedRun& failed) {
-    const FailureFolder first(
-        std::exchange(first_folders_.at({failed.finding.id, failed.pattern.symptom}), ""));
-    if (has_scenario_of(first, failed)) return first.path();
-    if (first.path().empty() || first.has(failure_files::shrunk)) return unused_folder(failed);
-    examples_.erase(first.path());
-    return first.path();
-}
-
-bool Pipeline::has_scenario_of(const FailureFolder& folder, const FailedRun& failed) const {
-    return folder.is_complete() && folder.text_of(failure_files::scenario)
-                                       .ends_with(print(source_.original(failed.run).scenario));
-}
-
-Pipeline::Example& Pipeline::example_of(const FailedRun& failed) {
-    if (const auto known = examples_.find(failed.folder); known != examples_.end())
-        return known->second;
-    const OriginalRun original = source_.original(failed.run);
-    Example example{original.scenario, with_known_ids(original.options, failed.behind), failed};
-    return examples_.emplace(failed.folder, std::move(example)).first->second;
-}
-
-bool Pipeline::searches_harm(const FailedRun& failed) const {
-    return options_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
-}
-
-// Returns true if, before --resume, an earlier process has written the last file of this failure's
-// folder. It may have been killed while it saved or shrank the failure.
-bool Pipeline::is_finished(const FailedRun& failed) const {
-    const char* last = failure_files::report;
-    if (options_.shrinks && can_shrink(failed.finding.verdict))
-        last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
-    return options_.is_resumed && FailureFolder(failed.folder).has(last);
-}
-
-// Saves the queued failures, except those that an earlier process has finished. The first with each
-// ID is also queued for shrinking. Returns the failures that it hasn't skipped.
-std::vector<FailedRun> Pipeline::save_new(const RunResult* found) {
-    std::vector<FailedRun> saved;
-    for (FailedRun& failed : std::exchange(unsaved_, {})) {
-        // A finished failure takes its ID, too. Otherwise, a resumed search would shrink a second
-        // failure with that ID.
-        const bool is_first_with_id = queued_ids_.insert(failed.finding.id).second;
-        if (is_finished(failed)) continue;
-        const bool is_shrinkable =
-            options_.shrinks && can_shrink(failed.finding.verdict) && !failed.folder.empty();
-        if (is_first_with_id && is_shrinkable)
-            unshrunk_.emplace(urgency_of(failed.finding), failed);
-        saved.push_back(std::move(failed));
-    }
-    for (const FailedRun& failed : saved)
-        if (!failed.folder.empty()) save(failed, found);
-    return saved;
-}
-
-void Pipeline::save_and_announce(const RunResult* found) {
-    for (const FailedRun& failed : save_new(found)) {
-        announce(failed);
+void Pipeline::save_and_announce(const scenarios::RunResult* found) {
+    for (const FailedRun& failed : store_.save_new(found)) {
+        store_.announce(failed);
         write_page();
     }
 }
 
-void Pipeline::save_without_counting(const FailedRun& failed) {
-    save(failed, nullptr);
-    examples_.erase(failed.folder);
+void Pipeline::finish_comparison() {
+    classifier_.finish(*this);
+    variants_.end_workers();
 }
 
-void Pipeline::discard(const std::string& folder) {
-    // Somebody may have shrunk the failure, and edited that, before the test was resumed.
-    if (FailureFolder(folder).has(failure_files::shrunk)) return;
-    remove_at_once(folder);
-    taken_folders_.erase(folder);
+Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendment& amend) {
+    const std::vector<FoundCause> causes =
+        source_.can_repeat() ? find_causes(has_time) : find_saved_causes();
+    std::vector<ListedFailure> entries = listed_causes(causes, summary_);
+    if (amend) amend(causes, entries);
+    summary_.list_causes(std::move(entries));
+    return summary_.digest();
 }
 
-void Pipeline::announce(const FailedRun& failed, const char* opening) {
-    line_.clear();
-    const Plan& plan = summary_.plan();
-    const std::size_t index = failed.run.scenario;
-    print_err("{}seed {}{} fails: {}\n", opening, failed.run.seed,
-              plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
-              failed.finding.id);
-    last_announced_id_ = failed.finding.id;
-}
-
-// Writes the few files that repeat a failure into its folder. The report is slow to make, so
-// add_report() writes it later. `found` is the result of the latest run, or null. If that isn't
-// about this failure, the run is repeated.
-void Pipeline::save(const FailedRun& failed, const RunResult* found) {
-    if (examples_.contains(failed.folder)) return;  // this process has already saved it
-    Example& example = example_of(failed);
-    const scenarios::Scenario& scenario = example.scenario;
-    // Saving would remove a shrunk scenario, which somebody may have edited.
-    const FailureFolder folder(failed.folder);
-    if (folder.has(failure_files::shrunk)) return;
-    const bool was_saved_before_resume =
-        options_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed);
-    if (was_saved_before_resume) return;
-    const SimulationOptions options = outlasting_interrupts(example.options);
-    const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
-    RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
-    result.raft = options.raft();
-    // If it has passed this time, or was cut short, keep the original finding.
-    if (result.findings.empty() || was_interrupted(result)) {
-        result.verdict = failed.finding.verdict;
-        result.findings = {failed.finding};
-    }
-    line_.clear();
-    const std::string symptom = scenarios::id_without_hash(failed.pattern.symptom);
-    if (WorkerFolderWriter(options, line_).save_without_report(folder, scenario, result, symptom))
-        example.unreported = std::move(result);
-}
-
-void Pipeline::add_report(const std::string& folder) {
-    const auto saved = examples_.find(folder);
-    if (saved == examples_.end() || !saved->second.unreported) return;
-    Example& example = saved->second;
-    const RunResult result = *std::exchange(example.unreported, std::nullopt);
-    const SimulationOptions options = outlasting_interrupts(example.options);
-    line_.clear();
-    WorkerFolderWriter writer(options, line_);
-    if (const auto verdict = verdict_on_upgrade(example.failure))
-        writer.write(FailureFolder(folder).file(failure_files::upgrade), to_json(*verdict));
-    writer.add_report(FailureFolder(folder), example.scenario, result);
-    note_recording_error(writer);
-    if (options_.page) options_.page->forget(folder);
-}
-
-std::optional<scenarios::UpgradeVerdict> Pipeline::verdict_on_upgrade(const FailedRun& failed) {
-    std::optional<scenarios::UpgradeVerdict> verdict = upgrades_.verdict_on(failed);
-    if (verdict) summary_.add_verdict(failed, *verdict);
-    return verdict;
-}
-
-void Pipeline::add_reports() {
-    for (const auto& [folder, example] : examples_) add_report(folder);
-}
-
-void Pipeline::shrink_most_severe() {
-    const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
-    const std::string& id = failed.finding.id;
-    line_.clear();
-    const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
-    if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
-        print_err("shrinking {}\n", id);
-    shrink(failed);
-}
-
-// Shrinks a saved failure, and adds the result to its folder. If the failure only breaks a rule, it
-// also searches for harm that this leads to. Each folder is tried only once. The original run gets
-// its report first, because shrinking may fail or be interrupted.
-void Pipeline::shrink(const FailedRun& failed) {
-    const FailureFolder folder(failed.folder);
-    if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
-    add_report(failed.folder);
-    // The page remembers what it has read in the folder, and shrinking is about to change that.
-    if (options_.page) options_.page->forget(failed.folder);
-    const scenarios::Scenario& scenario = example_of(failed).scenario;
-    const SimulationOptions& options = example_of(failed).options;
-    WorkerFolderWriter writer(options, line_);
-    const auto shrunk = writer.shrink(folder, scenario);
-    line_.clear();
-    if (!shrunk) return;
-    // Leave out the scenario's first comment, because the summary states the finding anyway.
-    if (options.verbose && options_.has_causes)
-        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
-    if (shrunk->cutoff != scenarios::Cutoff::none)
-        print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
-    if (searches_harm(failed)) writer.search_harm_and_add(folder, scenario, *shrunk);
-    note_recording_error(writer);
-    line_.clear();
-}
-
-// One crash of the recording usually hits every report, so the summary lists only the first.
-void Pipeline::note_recording_error(const WorkerFolderWriter& writer) {
-    if (writer.recording_error() && !std::exchange(has_recording_error_, true))
-        summary_.add_problem(*writer.recording_error());
-}
-
-// Groups the failed runs by cause. To tell causes apart, the grouping needs a shrunk example of
-// each, so `folder_of` saves and shrinks one on demand. Without time for that, or in `merge`, which
-// can't repeat runs, it makes do with the folders that exist. At last, each example gets its
-// report.
+// To tell causes apart, the grouping needs a shrunk example of each, so the store saves and shrinks
+// one on demand. At last, each example gets its report.
 std::vector<FoundCause> Pipeline::find_causes(const std::function<bool()>& has_time) {
-    const auto folder_of = [&](FailedRun failed) {
-        if (!source_.can_repeat()) return FailureFolder(failed.folder);
-        // Without fixed names, only the first failure with this ID and symptom has a folder so far.
-        if (!options_.has_fixed_folder_names && !has_time() && !upgrades_.blames_upgrade(failed))
-            return FailureFolder(first_folders_.at({failed.finding.id, failed.pattern.symptom}));
-        if (!options_.has_fixed_folder_names) failed.folder = folder_of_example(failed);
-        save(failed, nullptr);
-        const bool is_due =
-            options_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
-        if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
-            print_err("shrinking {}\n", failed.folder);
-            shrink(failed);
-        }
-        return FailureFolder(failed.folder);
-    };
-    if (source_.can_repeat()) upgrades_.sample(summary_.failed_runs());
+    classifier_.sample_upgrades(summary_.failed_runs());
+    line_.clear();
     // A shorter run makes a better example, but it needs a new folder, and time to be shrunk.
-    const bool prefers_saved = options_.has_fixed_folder_names || !has_time();
-    std::vector<FoundCause> causes =
-        causes_in(summary_, folder_of, upgrades_,
-                  prefers_saved ? ExamplePreference::saved : ExamplePreference::short_runs);
-    if (!source_.can_repeat()) return causes;
+    const bool prefers_saved = options_.saving.has_fixed_folder_names || !has_time();
+    std::vector<FoundCause> causes = causes_in(
+        summary_, [&](const FailedRun& failed) { return store_.save_example(failed, has_time); },
+        classifier_, prefers_saved ? ExamplePreference::saved : ExamplePreference::short_runs);
     for (const FoundCause& cause : causes) {
-        add_report(cause.folder.path());
+        store_.add_report(cause.folder.path());
         save_cause(cause);
     }
     return causes;
+}
+
+// `merge` can't repeat runs, so it makes do with what the shards have saved.
+std::vector<FoundCause> Pipeline::find_saved_causes() {
+    const auto folder_of = [](const FailedRun& failed) { return FailureFolder(failed.folder); };
+    for (const FailedRun* failed : summary_.failed_runs())
+        if (failed->pattern.ingredients.contains("upgrade"))
+            if (const auto verdict = upgrade_verdict_in(folder_of(*failed)))
+                classifier_.recall(*failed, *verdict);
+    return causes_in(summary_, folder_of, classifier_, ExamplePreference::saved);
 }
 
 void Pipeline::write_page(Summary::Stage stage) {

@@ -51,8 +51,7 @@ class Runner final : RunSource {
         announce();
         if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_);
         flush_output();
-        while (pipeline_.unshrunk() > 0 && !options_.is_interrupted())
-            pipeline_.shrink_most_severe();
+        while (store_.unshrunk() > 0 && !options_.is_interrupted()) store_.shrink_most_severe();
         if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
         const int code = summary_.finish(options_.junit_file);
@@ -210,12 +209,11 @@ class Runner final : RunSource {
         const bool has_new_id =
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
         pipeline_.count(record);
-        const std::vector<scenarios::FailedRun> saved = pipeline_.save_new(&result);
-        pipeline_.add_reports();
+        const std::vector<scenarios::FailedRun> saved = store_.save_new(&result);
+        store_.add_reports();
         for (const scenarios::FailedRun& failed : saved) {
             // Announce the failure only if the run isn't printed below with all its findings.
-            if (prints_only_summary() || (!has_new_id && !options_.json))
-                pipeline_.announce(failed);
+            if (prints_only_summary() || (!has_new_id && !options_.json)) store_.announce(failed);
             if (const FailureFolder folder(failed.folder); folder.is_complete())
                 print_err("wrote {}\n", folder.file(failure_files::report));
         }
@@ -249,11 +247,15 @@ class Runner final : RunSource {
             failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
     }
 
-    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(RunRecord record) {
+    std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(const RunRecord& record) {
         if (record.failures.empty()) return std::nullopt;
         flush_output();  // the comparison may take a while
-        pipeline_.label_failures(record);
-        return pipeline_.verdict_on_upgrade(record.failures.front());
+        scenarios::FailedRun failed = record.failures.front();
+        failed.run = record.run;
+        auto verdict = pipeline_.classifier().classify_upgrade(failed);
+        progress_.clear();
+        if (verdict) summary_.add_verdict(failed, *verdict);
+        return verdict;
     }
 
     void write_files(const RunResult& result, RunFiles::Rank rank) {
@@ -380,7 +382,8 @@ class Runner final : RunSource {
 
     const RunCommandOptions& options_;
     const Plan plan_ = plan_of(options_, options_.scenarios);
-    Pipeline pipeline_{plan_, *this, {.has_causes = false}};
+    Pipeline pipeline_{plan_, *this, {.saving = {.has_causes = false}, .simulation = options_}};
+    FailureStore& store_ = pipeline_.store();
     Summary& summary_ = pipeline_.summary();
     ProgressLine& progress_ = pipeline_.line();
     RunFiles files_{options_};

@@ -102,8 +102,9 @@ bool has_excused_harm(const RunResult& result) {
 
 void RunRecord::keep_only_failures(std::vector<scenarios::FailedRun> rest,
                                    const std::string& excused) {
-    if (rest.size() == failures.size()) return;
+    const bool keeps_all = rest.size() == failures.size();
     failures = std::move(rest);
+    if (keeps_all) return;
     if (failures.empty() && !passes_if_ignored) return scenarios::end_as_accepted(excused, result);
     result.findings.clear();
     for (const scenarios::FailedRun& each : failures) result.findings.push_back(each.finding);

@@ -28,8 +28,8 @@ constexpr Duration shrink_grace_period = seconds(20);
 // Counts the runs that the folder has logged, finishes their failures, and then executes the rest
 // of the plan. So a resumed search ends like one that never stopped. The workers get positions in
 // the plan in place of seeds. Returns an exit code only if the folder can't be read or written.
-std::optional<int> ResumableSearch::run(const WorkerTask& task, RunCounter& next_stage) {
-    next_stage_ = &next_stage;
+std::optional<int> ResumableSearch::run(const WorkerTask& task, Observer observe) {
+    observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
     if (!earlier) return report_errors(earlier.errors());
@@ -72,7 +72,8 @@ bool ResumableSearch::has_time_to_shrink() const {
 
 void ResumableSearch::count(RunRecord& record) {
     if (runs_.counts_situations) situations_.add_run(record.run, record.situations);
-    next_stage_->count(record);
+    if (observe_) observe_(record);
+    pipeline_.count(record);
 }
 
 // Counts and logs the result of a run, and saves and shrinks its new failures. An interrupted run
@@ -89,7 +90,7 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     if (!folder_.append(record)) return false;
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
-    if (watch_.elapsed() >= delay_before_reports) pipeline_.add_reports();
+    if (watch_.elapsed() >= delay_before_reports) pipeline_.store().add_reports();
     if (!searches_first() || watch_.elapsed() >= head_start_of_search)
         shrink_while([this] { return has_time_to_shrink(); });
     show_progress();
@@ -97,8 +98,8 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
 }
 
 void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
-    while (shrinking_ == Shrinking::meanwhile && pipeline_.unshrunk() > 0 && has_time()) {
-        pipeline_.shrink_most_severe();
+    while (shrinking_ == Shrinking::meanwhile && pipeline_.store().unshrunk() > 0 && has_time()) {
+        pipeline_.store().shrink_most_severe();
         pipeline_.write_page();
     }
 }

@@ -24,9 +24,10 @@ class ResumableSearch {
         : runs_(runs), folder_(folder), pipeline_(pipeline), shrinking_(shrinking) {}
 
     // Counts the results that the folder has already logged, and executes the remaining runs.
-    // `task` is Runs::task(), or a wrapper of it. `next_stage` is the pipeline, or a stage before
-    // it. Returns an exit code if the folder can't be read or written.
-    std::optional<int> run(const WorkerTask& task, RunCounter& next_stage);
+    // `task` is Runs::task(), or a wrapper of it. `observe` sees each run before the pipeline does.
+    // Returns an exit code if the folder can't be read or written.
+    using Observer = std::function<void(const RunRecord&)>;
+    std::optional<int> run(const WorkerTask& task, Observer observe = {});
 
     bool is_complete() const { return progress_.is_complete(plan_); }
     bool has_time_to_shrink() const;
@@ -44,7 +45,7 @@ class ResumableSearch {
     const SimulationOptions& options_ = runs_.options();
     CampaignFolder& folder_;
     Pipeline& pipeline_;
-    RunCounter* next_stage_ = nullptr;
+    Observer observe_;
     Shrinking shrinking_;
     SituationGrowth situations_;
     ShardProgress progress_;

@@ -84,7 +84,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
     const SearchSource source(first.value(), current_shard, nullptr);
-    PipelineOptions pipeline_options{.has_fixed_folder_names = true};
+    PipelineOptions pipeline_options{.saving = {.has_fixed_folder_names = true}};
     if (const std::string file = text_of(parsed, "html"); file.empty())
         pipeline_options.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
     else
@@ -123,8 +123,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
         summary.note_early_end(Verdict::undecided, fmt::format("no folder has shard {} of {}",
                                                                fmt::join(missing, ", "), count));
     const auto has_time_to_shrink = [] { return false; };
-    summary.list_causes(listed_causes(pipeline.find_causes(has_time_to_shrink), summary));
-    Digest digest = summary.digest();
+    Digest digest = pipeline.summarize(has_time_to_shrink);
     if (!situations.is_empty()) digest.notes.push_back(situations.text());
     return pipeline.finish(digest, digest_options_in(parsed));
 }

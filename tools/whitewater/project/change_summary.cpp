@@ -31,8 +31,8 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     entry.status = ListedFailure::Status::is_new;
     add_scenario_file(example.run, entry);
     const std::string& symptom = example.pattern.symptom;
-    const auto compared = triage_.failures().find({example.run, symptom});
-    if (compared == triage_.failures().end()) return;
+    const auto compared = classifier_.compared().find({example.run, symptom});
+    if (compared == classifier_.compared().end()) return;
     const Suspect& suspect = compared->second.suspect;
     const std::string opening = suspect.is_consequence ? "It leads to " + suspect.id + ". " : "";
     std::vector<std::string> notes{opening + evidence_for(suspect)};
@@ -41,7 +41,8 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
         const Suspect& other = keyed.second.suspect;
         return other.id == suspect.id && other.attribution == Attribution::old;
     };
-    if (std::any_of(triage_.failures().begin(), triage_.failures().end(), is_old_one_like_it))
+    if (std::any_of(classifier_.compared().begin(), classifier_.compared().end(),
+                    is_old_one_like_it))
         notes.emplace_back(
             "The base fails like this in other runs, so the change may only expose a pre-existing "
             "bug.");
@@ -50,7 +51,7 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
 
 std::vector<ListedFailure> ChangeSummary::list_excused() {
     std::map<std::pair<Attribution, std::string>, Alike> groups;
-    for (const auto& [key, compared] : triage_.failures())
+    for (const auto& [key, compared] : classifier_.compared())
         if (compared.suspect.attribution != Attribution::is_new)
             groups[{compared.suspect.attribution, compared.failure.finding.id}].push_back(
                 &compared);
@@ -85,7 +86,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     if (suspect.attribution == Attribution::old) return entry;
 
     entry.status = ListedFailure::Status::unattributed;
-    entry.folder = runs_.stage().save_suspect(example);
+    entry.folder = pipeline_.store().save_suspect(example);
     entry.notes = {evidence_for(suspect),
                    fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
                                shell_word(plan_.base.name))};
@@ -96,7 +97,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
 ChangedRunCount ChangeSummary::failed_runs() const {
     std::set<RunId> repeated;
     std::set<RunId> altered;
-    for (const auto& [key, compared] : triage_.failures()) {
+    for (const auto& [key, compared] : classifier_.compared()) {
         const Suspect& suspect = compared.suspect;
         repeated.insert(suspect.run);
         if (!suspect.base_fails_with_same_seed || suspect.base_fails_at_other_event)
@@ -109,10 +110,10 @@ ChangedRunCount ChangeSummary::failed_runs() const {
 // repeated. If it altered none, the note says why that may be, since the test then proves little.
 std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
     const ChangedRunCount failed = failed_runs();
-    const ChangedRunCount passed = triage_.effects().passed_runs();
+    const ChangedRunCount passed = classifier_.effects().passed_runs();
     // If the old version repeated only a sample of the passed runs, count the failed runs apart.
     // They differ between the versions more often, and would distort the share.
-    if (triage_.effects().has_repeated_only_sample() && failed.altered > 0)
+    if (classifier_.effects().has_repeated_only_sample() && failed.altered > 0)
         return fmt::format("the change altered {} of {}, and {} of a sample of {} others",
                            failed.altered, counted(failed.repeated, "failed run"), passed.altered,
                            passed.repeated);
@@ -130,11 +131,19 @@ std::string ChangeSummary::changed_runs_text(const Digest& digest) const {
         runs);
 }
 
+// Returns true if a failure of the change has a finding with the same group_id_of().
+bool ChangeSummary::has_failure_like(const std::string& id) const {
+    for (const auto& [key, compared] : classifier_.compared())
+        for (const std::string& other : ids_of(compared.failure))
+            if (scenarios::group_id_of(other) == scenarios::group_id_of(id)) return true;
+    return false;
+}
+
 // Returns the IDs of harm in the unattributed failures that point to the change. A rare bug that
 // merely came with another seed doesn't, and neither does one behind a crash of the base.
 std::set<std::string> ChangeSummary::likely_harm() const {
     std::set<std::string> harm;
-    for (const auto& [key, compared] : triage_.failures()) {
+    for (const auto& [key, compared] : classifier_.compared()) {
         const auto& [failure, suspect] = compared;
         if (suspect.attribution != Attribution::unattributed) continue;
         // If the base can't run the scenario at all, no comparison can clear the change.
@@ -158,21 +167,21 @@ std::set<std::string> ChangeSummary::likely_harm() const {
 // runs it altered. It also warns if a pass may mislead: harm is suspected, another base had to
 // stand in, or the commit was compared with itself.
 void ChangeSummary::add_effects(Digest& digest) const {
-    for (const auto& [finding, suspect] : triage_.effects().fixes()) {
+    for (const auto& [finding, suspect] : classifier_.effects().fixes()) {
         ListedFailure entry{.status = ListedFailure::Status::fixed,
                             .finding = finding,
                             .first_run = summary_.run_name(suspect.run),
                             .notes = {evidence_for(suspect, "the base", "the change")}};
         add_scenario_file(suspect.run, entry);
         // Pre-votes keep most runs of one scenario away from an old race, but don't remove it.
-        if (triage_.has_failure_like(finding.id))
+        if (has_failure_like(finding.id))
             entry.notes.emplace_back(
                 plan_.options.upgrade_from.empty()
                     ? "The change still fails like this in other runs."
                     : "Runs that also have the old version still fail like this.");
         digest.failures.push_back(std::move(entry));
     }
-    if (const std::size_t fixes = triage_.effects().fixes().size(); fixes > 0)
+    if (const std::size_t fixes = classifier_.effects().fixes().size(); fixes > 0)
         digest.totals += fmt::format("; {} fixed", fixes);
 
     std::vector<std::string> notes;
@@ -190,7 +199,7 @@ void ChangeSummary::add_effects(Digest& digest) const {
 
     // A file that git ignores may still make a difference.
     if (plan_.base.is_unchanged_head && failed_runs().altered == 0 &&
-        triage_.effects().passed_runs().altered == 0)
+        classifier_.effects().passed_runs().altered == 0)
         digest.totals += "; this commit was compared with itself, so test it with --base HEAD^";
 }
 

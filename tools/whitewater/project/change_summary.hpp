@@ -4,14 +4,15 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/project/test_runs.hpp"
+#include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/project/test_plan.hpp"
 
 namespace whitewater::tools {
 
 class ChangeSummary {
   public:
     // Both arguments must outlive this object. REQUIRES: the test has a base, and has run.
-    ChangeSummary(const TestPlan& plan, TestRuns& runs) : plan_(plan), runs_(runs) {}
+    ChangeSummary(const TestPlan& plan, Pipeline& pipeline) : plan_(plan), pipeline_(pipeline) {}
 
     // Adds to the entry of a new failure why it is new.
     void explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const;
@@ -27,12 +28,13 @@ class ChangeSummary {
     void add_scenario_file(const RunId& run, ListedFailure& entry) const;
     scenarios::ChangedRunCount failed_runs() const;
     std::string changed_runs_text(const Digest& digest) const;
+    bool has_failure_like(const std::string& id) const;
     std::set<std::string> likely_harm() const;
 
     const TestPlan& plan_;
-    TestRuns& runs_;
-    const scenarios::ChangeTriage& triage_ = runs_.triage();
-    const Summary& summary_ = runs_.pipeline().summary();
+    Pipeline& pipeline_;
+    const scenarios::FailureClassifier& classifier_ = pipeline_.classifier();
+    const Summary& summary_ = pipeline_.summary();
 };
 
 }  // namespace whitewater::tools

@@ -10,6 +10,7 @@
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/project/change_summary.hpp"
+#include "tools/whitewater/project/kept_entries.hpp"
 #include "tools/whitewater/project/reach/unreached.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -31,23 +32,30 @@ std::string title_of_test(const TestPlan& plan) {
                                 : fmt::format("{}, {}", title, to_text(seeds));
 }
 
-// Returns the entries for the new causes, and then those for the failures that `whitewater keep`
-// has saved. It first shrinks an example of each new cause, except after Ctrl-C.
-std::vector<ListedFailure> new_and_kept_failures(const TestPlan& plan, TestRuns& runs) {
-    Pipeline& pipeline = runs.pipeline();
-    const KeptList& kept = runs.stage().kept();
-    const auto causes = pipeline.find_causes([&plan] { return !plan.options.is_interrupted(); });
-    std::vector<ListedFailure> entries = listed_causes(causes, pipeline.summary());
-    // listed_causes() returns one entry for each cause, in the same order.
+// Says of each cause why it is new, and adds the entries for the failures that `whitewater keep`
+// has saved, and for those that the base excuses.
+void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<FoundCause>& causes,
+                    std::vector<ListedFailure>& entries) {
+    const scenarios::KnownCauses& known = pipeline.classifier().known();
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const scenarios::FailedRun& example = *causes[i].example;
         std::vector<std::string>& notes = entries[i].notes;
-        const std::string difference = kept.causes().difference_from_kept(example.pattern);
+        const std::string difference = known.difference_from_kept(example.pattern);
         if (!difference.empty()) notes.insert(notes.begin(), difference);
-        if (plan.options.base) ChangeSummary(plan, runs).explain_new(example, entries[i]);
+        if (plan.options.base) ChangeSummary(plan, pipeline).explain_new(example, entries[i]);
     }
-    for (const ListedFailure& entry : kept.listed()) entries.push_back(entry);
-    return entries;
+    for (const ListedFailure& entry : listed_kept(known, pipeline.summary().plan()))
+        entries.push_back(entry);
+    if (!plan.options.base) return;
+    for (const ListedFailure& entry : ChangeSummary(plan, pipeline).list_excused())
+        entries.push_back(entry);
+    const auto is_unattributed = [](const ListedFailure& failure) {
+        return failure.status == Status::unattributed;
+    };
+    if (plan.fails_unattributed && std::any_of(entries.begin(), entries.end(), is_unattributed))
+        pipeline.summary().add_problem(scenarios::make_finding(
+            scenarios::Verdict::undecided, "campaign.unattributed",
+            "a comparison with the base was inconclusive, and --fail-unattributed is set"));
 }
 
 // Suggests --base after a test without one has failed. A later Whitewater searches harder, and
@@ -145,32 +153,22 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
         if (write_file(baseline_file, runs.advice().to_json()))
             print_err("wrote {}\n", baseline_file);
     }
-    Summary& summary = runs.pipeline().summary();
-    std::vector<ListedFailure> entries = new_and_kept_failures(plan, runs);
-    std::vector<ListedFailure> excused;
-    if (plan.options.base) excused = ChangeSummary(plan, runs).list_excused();
-    entries.insert(entries.end(), excused.begin(), excused.end());
-    summary.list_causes(std::move(entries));
-    const auto is_unattributed = [](const ListedFailure& failure) {
-        return failure.status == Status::unattributed;
-    };
-    if (plan.fails_unattributed && std::any_of(excused.begin(), excused.end(), is_unattributed))
-        summary.add_problem(scenarios::make_finding(
-            scenarios::Verdict::undecided, "campaign.unattributed",
-            "a comparison with the base was inconclusive, and --fail-unattributed is set"));
-
-    Digest digest = summary.digest();
+    Pipeline& pipeline = runs.pipeline();
+    Digest digest = pipeline.summarize([&plan] { return !plan.options.is_interrupted(); },
+                                       [&](const auto& causes, auto& entries) {
+                                           list_by_status(plan, pipeline, causes, entries);
+                                       });
     explain_known_words(plan, digest.failures);
     compare_advice(plan, runs.advice(), digest);
     if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
     // This replaces the totals, so it must come before add_effects(), which appends to them.
     conclude_test(plan, digest);
     if (plan.options.base)
-        ChangeSummary(plan, runs).add_effects(digest);
+        ChangeSummary(plan, pipeline).add_effects(digest);
     else
-        suggest_base(plan, summary, digest);
+        suggest_base(plan, pipeline.summary(), digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
-    const int code = runs.pipeline().finish(digest, plan.options);
+    const int code = pipeline.finish(digest, plan.options);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has
     // changed, so a CI job that always passes --resume would get this verdict forever.
     if (!plan.options.is_interrupted()) folder.forget_results();

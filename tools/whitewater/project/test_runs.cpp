@@ -1,6 +1,8 @@
 // Runs the saved failures, the scenario files, and the search of a test, one after the other.
 #include "tools/whitewater/project/test_runs.hpp"
 
+#include <filesystem>
+
 #include "tools/whitewater/campaign/engine.hpp"
 #include "tools/whitewater/campaign/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
@@ -52,27 +54,18 @@ SimulationOptions options_of_example(const TestPlan& test, const KeptExample& ex
 
 }  // namespace
 
-TestRuns::Versions::Versions(TestRuns& runs)
-    : change(runs.trials_with(runs.test_.options.guest, [&runs] { runs.show_comparison(); })),
-      base(runs.trials_with(runs.test_.options.base, [&runs] { runs.show_comparison(); })),
-      triage(change, base, events_to_compare(*runs.test_.options.guest)) {}
-
-void TestRuns::Versions::end_workers() {
-    change.end_workers();
-    base.end_workers();
-}
-
 TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
     : test_(plan),
       folder_(folder),
       search_(runs_of_search(plan)),
       plan_(plan_of_test(plan)),
       pipeline_(plan_, *this,
-                {.is_resumed = plan.is_resumed,
-                 .shrinks = plan.options.shrinks,
-                 .page = PageFile(folder.page_file(), PageFile::Name::by_default)}),
-      versions_(plan.options.base ? std::make_unique<Versions>(*this) : nullptr),
-      stage_(pipeline_, versions_ ? &versions_->triage : nullptr, folder.path()) {}
+                {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.options.shrinks},
+                 .page = PageFile(folder.page_file(), PageFile::Name::by_default),
+                 .simulation = plan.options,
+                 .show_comparison = [this](double done) {
+                     show_progress(done, "comparing with the base");
+                 }}) {}
 
 Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
                              std::function<void()> show_progress) {
@@ -91,13 +84,12 @@ std::string TestRuns::folder_for(const scenarios::Finding& finding) const {
     return folder_named_after(finding, folder_.path() + "/failures");
 }
 
-OriginalRun TestRuns::original(const RunId& run) const {
-    return {scenario_of(run), options_of(run)};
+std::string TestRuns::folder_for_suspect(const scenarios::Finding& finding) const {
+    return folder_named_after(finding, suspects_folder_);
 }
 
-void TestRuns::count(RunRecord record) {
-    if (record.is_of_search) advice_.add(record);
-    stage_.count(std::move(record));
+OriginalRun TestRuns::original(const RunId& run) const {
+    return {scenario_of(run), options_of(run)};
 }
 
 // Runs the kept failures, the scenario files, and the search. The kept failures come first, because
@@ -110,9 +102,10 @@ std::optional<int> TestRuns::run_all() {
     if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
     if (test_.searches && folder_.has_results())
         print_err("the runs that {} has logged aren't rerun\n", folder_.path());
+    const auto count_advice = [this](const RunRecord& record) { advice_.add(record); };
     if (test_.searches && !is_interrupted())
-        if (const auto code = search.run(search_.task(), *this)) return code;
-    if (versions_ != nullptr) finish_comparison();
+        if (const auto code = search.run(search_.task(), count_advice)) return code;
+    if (test_.options.base) finish_comparison();
     pipeline_.line().clear();
     if (is_interrupted())
         pipeline_.summary().note_early_end(scenarios::Verdict::interrupted,
@@ -134,12 +127,12 @@ void TestRuns::retry_kept() {
         for (const KeptExample& example : kept.examples) {
             const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
-            stage_.kept().add(kept, example, trial);
+            pipeline_.classifier().known().add(kept, example, trial);
             for (const auto& rerun : trial.runs)
                 runs.emplace_back(first_kept_ + i, &example, rerun);
             // The failure is back, and no [[known]] entry excuses it, so tell the user at once.
             if (trial.cause && !kept.entry)
-                pipeline_.announce(
+                pipeline_.store().announce(
                     {{trial.runs.back().result.seed, first_kept_ + i}, trial.finding});
         }
         pipeline_.summary().add_time(first_kept_ + i, watch.elapsed());
@@ -147,8 +140,7 @@ void TestRuns::retry_kept() {
     for (const auto& [position, example, judged] : runs) {
         const RunId run{judged.result.seed, position};
         kept_reruns_.insert_or_assign(run, std::pair(judged.scenario, example));
-        // The workers for trials are forks of this process, so the old ones don't know this run.
-        if (versions_ != nullptr) versions_->end_workers();
+        pipeline_.variants().end_workers();  // they don't know this run
         take(run, {.result = judged.result, .failures = judged.failures});
     }
 }
@@ -227,13 +219,13 @@ void TestRuns::finish_comparison() {
     print_err("comparing with the base {}\n", test_.base.title);
     // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
-    stage_.finish();
-    versions_->triage.find_effects();
-    versions_->end_workers();
+    pipeline_.finish_comparison();
+    std::error_code ignored;
+    std::filesystem::remove(suspects_folder_, ignored);  // only if no suspect is left in it
 }
 
 void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {
-    count(record_of(run, answer));
+    pipeline_.count(record_of(run, answer));
     pipeline_.save_and_announce(&answer.result);
 }
 
@@ -249,10 +241,6 @@ SimulationOptions TestRuns::options_of(const RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
     if (run.scenario >= first_kept_) return options_of_example(test_, *kept_reruns_.at(run).second);
     return static_cast<const SimulationOptions&>(test_.options);
-}
-
-void TestRuns::show_comparison() {
-    show_progress(versions_->triage.progress(), "comparing with the base");
 }
 
 void TestRuns::show_progress(double done, const std::string& part) {

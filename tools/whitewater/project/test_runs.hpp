@@ -4,13 +4,12 @@
 #include <map>
 #include <optional>
 
-#include "tools/whitewater/campaign/base/trials.hpp"
+#include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
-#include "tools/whitewater/project/triage_stage.hpp"
 
 namespace whitewater::tools {
 
-class TestRuns final : RunSource, RunCounter {
+class TestRuns final : RunSource {
   public:
     // Both arguments must outlive this object. REQUIRES: the folder is locked.
     TestRuns(const TestPlan& plan, CampaignFolder& folder);
@@ -21,9 +20,6 @@ class TestRuns final : RunSource, RunCounter {
     std::optional<int> run_all();
 
     Pipeline& pipeline() { return pipeline_; }
-    TriageStage& stage() { return stage_; }
-    // REQUIRES: the test has a base.
-    const scenarios::ChangeTriage& triage() const { return versions_->triage; }
     const Baseline& advice() const { return advice_; }
 
     // Returns an object that repeats the test's runs with this version of the Raft.
@@ -31,19 +27,10 @@ class TestRuns final : RunSource, RunCounter {
     void show_progress(double done, const std::string& part);
 
   private:
-    struct Versions {
-        explicit Versions(TestRuns& runs);
-        void end_workers();
-
-        Trials change;
-        Trials base;
-        scenarios::ChangeTriage triage;
-    };
-
     std::string command_for(const scenarios::FailedRun& failed) const override;
     std::string folder_for(const scenarios::Finding& finding) const override;
+    std::string folder_for_suspect(const scenarios::Finding& finding) const override;
     OriginalRun original(const RunId& run) const override;
-    void count(RunRecord record) override;
 
     void retry_kept();
     scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
@@ -52,7 +39,6 @@ class TestRuns final : RunSource, RunCounter {
     void take(const RunId& run, const ScenarioAnswer& answer);
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
-    void show_comparison();
 
     const TestPlan& test_;
     CampaignFolder& folder_;
@@ -62,9 +48,8 @@ class TestRuns final : RunSource, RunCounter {
     const Plan plan_;
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
+    const std::string suspects_folder_ = folder_.path() + "/unattributed";
     Pipeline pipeline_;
-    std::unique_ptr<Versions> versions_;  // null without a base
-    TriageStage stage_;
     Baseline advice_;
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_reruns_;

@@ -30,10 +30,10 @@ void lengthen_delays(Range<Duration>& delays, std::uint64_t draw) {
 }  // namespace
 
 Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
-               const SimulationOptions& options, std::function<void()> show_progress)
+               SimulationOptions options, std::function<void()> show_progress)
     : version_(std::move(version)),
       original_of_(std::move(original_of)),
-      options_(options),
+      options_(std::move(options)),
       show_progress_(std::move(show_progress)),
       task_([this](const Assignment& assignment) { return answer(assignment); }) {
     persistent_.set_task(task_);

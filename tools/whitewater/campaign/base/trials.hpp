@@ -23,8 +23,8 @@ inline std::uint64_t events_to_compare(const Guest& guest) {
 class Trials final : public scenarios::RaftVersion {
   public:
     // `options` gives the number of workers, and says if the user has interrupted.
-    Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
-           const SimulationOptions& options, std::function<void()> show_progress);
+    Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of, SimulationOptions options,
+           std::function<void()> show_progress);
 
     // Lets each run save its coverage in this folder. REQUIRES: there was no run yet.
     void count_statements_in(const std::string& folder);
@@ -49,7 +49,7 @@ class Trials final : public scenarios::RaftVersion {
 
     std::shared_ptr<Guest> version_;
     OriginalRunLookup original_of_;
-    const SimulationOptions& options_;
+    SimulationOptions options_;
     std::function<void()> show_progress_;
     WorkerTask task_;
     PersistentWorkers persistent_;  // used only if the version is a separate program

@@ -54,7 +54,8 @@ scenarios::Finding finding_for_title(const FoundCause& found) {
 // example, so the runs are first sorted from the best example to the worst. It asks for an
 // example's shrunk run to learn which faults and features the cause needs.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
-                                  const UpgradeTriage& upgrades, ExamplePreference prefer) {
+                                  const scenarios::FailureClassifier& classifier,
+                                  ExamplePreference prefer) {
     scenarios::RunList runs = summary.failed_runs();
     const auto rank = [&](const FailedRun* run) {
         const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
@@ -63,7 +64,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
         // The smallest rank is the best, hence the negations. The run's ID breaks ties.
-        return std::tuple(!upgrades.blames_upgrade(*run), !is_first, !is_saved,
+        return std::tuple(!classifier.blames_upgrade(*run), !is_first, !is_saved,
                           urgency_of(run->finding), run->pattern.events, run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "scenarios/failure/cause/grouping.hpp"
+#include "scenarios/failure/triage/failure_classifier.hpp"
 #include "tools/whitewater/campaign/summary.hpp"
-#include "tools/whitewater/campaign/upgrade/upgrade_triage.hpp"
 
 namespace whitewater::tools {
 
@@ -25,7 +25,8 @@ enum class ExamplePreference : std::uint8_t { saved, short_runs };
 // equally grave ones, the shortest. With ExamplePreference::saved, a run that has a folder goes
 // first. A failure of the upgrade goes before all those.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
-                                  const UpgradeTriage& upgrades, ExamplePreference prefer);
+                                  const scenarios::FailureClassifier& classifier,
+                                  ExamplePreference prefer);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);

@@ -37,7 +37,7 @@ std::string path_relative_to_page(const std::string& page, const std::string& fi
 // Returns what the page shows of a failure's folder: the explanation, the shrunk scenario, and
 // links to its files. The page is rewritten often, so each folder is read only once.
 const FailureDetails& PageFile::details_in(const std::string& folder) {
-    // When a folder gets its report or is shrunk, Pipeline calls forget(), so it is read again.
+    // When a folder gets its report or is shrunk, the store calls forget(), so it is read again.
     const auto [found, is_new] = details_by_folder_.try_emplace(folder);
     FailureDetails& details = found->second;
     if (!is_new) return details;

@@ -1,4 +1,4 @@
-// The two ends of a campaign's stages: where its runs come from, and where their records go.
+// The origin of a campaign's runs, as the later stages see it.
 #pragma once
 
 #include <string>
@@ -22,6 +22,8 @@ class RunSource {
     virtual std::string command_for(const scenarios::FailedRun& failed) const = 0;
     // Returns the folder for a failure, or an empty string if it should not be saved.
     virtual std::string folder_for(const scenarios::Finding& finding) const = 0;
+    // Does the same for a failure that the base may have, too. Only `test` has a base.
+    virtual std::string folder_for_suspect(const scenarios::Finding&) const { return {}; }
     // Returns false for `merge`, which only reads logs.
     virtual bool can_repeat() const { return true; }
     // REQUIRES: can_repeat().
@@ -45,13 +47,6 @@ class SearchSource final : public RunSource {
     const Plan& plan_;
     const std::string& folder_;
     const Runs* runs_;
-};
-
-// A stage that takes judged runs in their order.
-class RunCounter {
-  public:
-    virtual ~RunCounter() = default;
-    virtual void count(RunRecord record) = 0;
 };
 
 }  // namespace whitewater::tools

@@ -57,7 +57,8 @@ std::vector<scenarios::RunOfChange> sample_of(const std::vector<scenarios::RunOf
 Result<ChangeCoverage> count_reached(const CountingBuild& build,
                                      const std::vector<ChangedFile>& files, TestRuns& test,
                                      const fs::path& counters) {
-    const std::vector<scenarios::RunOfChange> runs = sample_of(test.triage().effects().runs());
+    const std::vector<scenarios::RunOfChange> runs =
+        sample_of(test.pipeline().classifier().effects().runs());
     ChangeCoverage coverage;
     Trials version = test.trials_with(build.guest, [&] {
         test.show_progress(fraction_of(coverage.runs, runs.size()), "looking for unreached code");

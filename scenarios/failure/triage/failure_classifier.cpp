@@ -1,0 +1,101 @@
+// Sets the known failures of each run aside, and holds the run until its others are settled.
+#include "scenarios/failure/triage/failure_classifier.hpp"
+
+#include <algorithm>
+
+namespace whitewater::scenarios {
+
+namespace {
+
+Exemption excuse_for(const FailedRun& failed, Attribution attribution) {
+    if (attribution == Attribution::old)
+        return {"base.old", failed.finding.id, "the base has it, too"};
+    return {"base.unattributed", failed.finding.id,
+            "the comparison with the base was inconclusive"};
+}
+
+}  // namespace
+
+FailureClassifier::FailureClassifier(Variants& variants) : variants_(variants) {
+    if (const std::optional<BaseVariants> both = variants.for_base())
+        base_.emplace(WithBase{.comparison = {both->change, both->base, both->budget},
+                               .effects = {both->change, both->base},
+                               .budget = both->budget});
+}
+
+void FailureClassifier::add(const FinishedRun& run, Receiver& receiver) {
+    HeldRun held{without_known(run)};
+    if (base_) add_suspects(run, held.run.failures);
+    pass_on(held, receiver);
+    if (!held.run.failures.empty()) held_.push_back(std::move(held));
+    if (!base_ || !is_batch_due()) return;
+    repeat_with_base();
+    receiver.save_progress();
+    base_->comparison.decide_blatant();
+    pass_on_held_runs(receiver);
+}
+
+void FailureClassifier::finish(Receiver& receiver) {
+    if (!base_) return;
+    repeat_with_base();
+    receiver.save_progress();
+    decide_rest();
+    is_finished_ = true;
+    pass_on_held_runs(receiver);
+    find_effects();
+}
+
+// Counts each of the run's failures for the kept failure with the same cause, if there is one. If
+// that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
+// because a bug that was kept as fixed is back.
+ClassifiedRun FailureClassifier::without_known(const FinishedRun& run) {
+    if (run.is_of_search) known_.count_random_run();
+    ClassifiedRun rest{run.number};
+    for (FailedRun failed : run.failures) {
+        const KeptFailure* const owner =
+            known_.owner_of(failed, run.scenario, [&] { return only_looks_known(failed); });
+        failed.is_kept = owner != nullptr;
+        if (failed.is_kept) known_.count_for(*owner, failed, run.number);
+        if (!failed.is_kept || !owner->entry) {
+            rest.failures.push_back(std::move(failed));
+            continue;
+        }
+        rest.exemptions.push_back(exemption_for(failed.finding, *owner));
+        if (rest.excused.empty()) rest.excused = "the known failure " + owner->folder;
+    }
+    return rest;
+}
+
+// Passes the run on if one of its failures is new, or none can become new. A run counts only once,
+// so a failure that proves new later is passed on by itself. Only the unsettled ones stay in
+// `held`.
+void FailureClassifier::pass_on(HeldRun& held, Receiver& receiver) const {
+    std::vector<FailedRun>& failures = held.run.failures;
+    const auto is_done = [this](const FailedRun& failed) { return is_settled(failed); };
+    ClassifiedRun run{held.run.number, {}, held.run.exemptions, held.run.excused};
+    for (const FailedRun& failed : failures) {
+        const Attribution attribution = attribution_of(failed);
+        if (attribution == Attribution::is_new) {
+            run.failures.push_back(failed);
+        } else if (attribution == Attribution::old || is_settled(failed)) {
+            run.exemptions.push_back(excuse_for(failed, attribution));
+            run.excused = "a failure that isn't new";
+        }
+    }
+    if (run.failures.empty() && !std::all_of(failures.begin(), failures.end(), is_done)) return;
+
+    if (held.is_counted)
+        for (const FailedRun& failed : run.failures) receiver.count_failure(failed);
+    else
+        receiver.count_run(std::move(run));
+    held.is_counted = true;
+    std::erase_if(failures, is_done);
+}
+
+void FailureClassifier::pass_on_held_runs(Receiver& receiver) {
+    for (HeldRun& held : held_) pass_on(held, receiver);
+    held_.remove_if([](const HeldRun& held) { return held.run.failures.empty(); });
+    receiver.save_progress();
+}
+
+}  // namespace whitewater::scenarios

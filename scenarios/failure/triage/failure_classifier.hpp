@@ -1,0 +1,162 @@
+// Owns the classification of each failure, from its first run to the summary.
+//
+// It asks only one kind of question, a trial: does this variant of the Raft reproduce this failure
+// in this scenario (trial_outcome.hpp)? The classifications are rules over the answers:
+//
+//     known                              known_causes.hpp
+//     new, old, or unattributed          base_rules.cpp; without a base, all others are new
+//     fixed                              change_effects.hpp
+//     of the upgrade, or of one version  upgrade_rules.cpp; that labels a failure, and excuses none
+//
+// Only a new failure fails its run, and the others become exemptions. A summary can't take a count
+// back, so a run is held until one of its failures is new, or none can become new. Later runs go
+// past it. Yet a blatant bug should be announced within seconds, so the base repeats the waiting
+// failures in batches: at once if one has an ID that comes up for the first time, and otherwise at
+// the 24th run, counted from the first that waits.
+//
+// For example, a change lets n2 vote twice, and both versions have a rare panic:
+//
+//   seed 3    The first panic, so the base runs seed 3 at once, and panics, too. The failure is
+//             old, and the run counts as not failed.
+//   seed 7    Two leaders. The base passes seed 7, so the failure is a suspect. With a few other
+//             seeds, only the change keeps failing, so it is new, and the run counts as failed.
+//   seed 40   The panic again, so the run waits. Seeds 41 to 62 pass, and are counted before it.
+//             After seed 63, the base runs seed 40, and passes. The failure is a suspect.
+//   the end   The remaining budget goes to seed 40. If the base panics in its scenario as often as
+//             the change, it is old, and otherwise it may stay unattributed.
+#pragma once
+
+#include <list>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/failure/report/upgrade_verdict.hpp"
+#include "scenarios/failure/triage/change_effects.hpp"
+#include "scenarios/failure/triage/comparison.hpp"
+#include "scenarios/failure/triage/known_causes.hpp"
+#include "scenarios/failure/triage/variants.hpp"
+
+namespace whitewater::scenarios {
+
+struct FinishedRun {
+    std::uint64_t number = 0;  // the caller's name for it; two reruns may have the same RunId
+    RunId run{};
+    const RunResult& result;
+    std::vector<FailedRun> failures{};
+    std::string scenario{};  // its name; for the rerun of a kept failure, that failure's folder
+    bool is_of_search = false;
+};
+
+struct ClassifiedRun {
+    std::uint64_t number = 0;
+    std::vector<FailedRun> failures{};    // the new ones
+    std::vector<Exemption> exemptions{};  // for the others
+    std::string excused{};                // names one of the others, for a message
+};
+
+struct SuspectedFailure {
+    FailedRun failure;
+    Suspect suspect;
+};
+
+class FailureClassifier {
+  public:
+    // A failure is identified by its run and its symptom.
+    using FailureKey = std::pair<RunId, std::string>;
+
+    // The stage after the classifier.
+    class Receiver {
+      public:
+        virtual ~Receiver() = default;
+        // Gets each run exactly once.
+        virtual void count_run(ClassifiedRun run) = 0;
+        // Gets a failure that has proved new after its run was counted for another one.
+        virtual void count_failure(const FailedRun& failed) = 0;
+        // Comes before and after slow trials, so that a kill loses no failure.
+        virtual void save_progress() = 0;
+    };
+
+    // `variants` must outlive this object.
+    explicit FailureClassifier(Variants& variants);
+
+    // The caller adds each kept example here before the first run.
+    KnownCauses& known() { return known_; }
+    const KnownCauses& known() const { return known_; }
+
+    // Takes the next run. The receiver gets it now or, if it has failures to compare, later.
+    void add(const FinishedRun& run, Receiver& receiver);
+    // Spends the rest of the budget on the open failures, and passes all remaining runs on. Then it
+    // looks for what the change has fixed.
+    void finish(Receiver& receiver);
+
+    // Compares the failure with each version alone, unless that was done before. Returns nullopt if
+    // its run has only one version, or after Ctrl-C.
+    std::optional<UpgradeVerdict> classify_upgrade(const FailedRun& failed);
+    // Does so for a few runs of each kind, until one belongs to the upgrade. An old bug and the
+    // upgrade may both cause stale reads, and the old bug must not stand for both.
+    void sample_upgrades(const RunList& runs);
+    // Adopts a verdict that an earlier command has saved.
+    void recall(const FailedRun& failed, const UpgradeVerdict& verdict);
+    // Returns true if the failure is known to belong to the upgrade. It starts no trial.
+    bool blames_upgrade(const FailedRun& failed) const;
+
+    // Returns the failures that were compared with the base, with the evidence so far.
+    const std::map<FailureKey, SuspectedFailure>& compared() const { return compared_; }
+    // Returns the verdict so far. REQUIRES: the failure was added, and isn't known.
+    Attribution attribution_of(const FailedRun& failed) const;
+    // REQUIRES, for these two: there is a base.
+    const ChangeEffects& effects() const { return base_->effects; }
+    double progress() const;  // about how much of the budget is used, from 0 to 1
+
+  private:
+    // A run with the failures that aren't settled yet.
+    struct HeldRun {
+        ClassifiedRun run;
+        bool is_counted = false;  // because another of its failures was new
+    };
+    struct WithBase {
+        VersionComparison comparison;
+        ChangeEffects effects;
+        std::uint64_t budget = 0;
+        std::vector<Suspect*> waiting{};  // for the base to repeat their runs
+        std::uint64_t runs_waited = 0;    // since the first of those came
+        std::set<std::string> seen_ids{};
+        bool has_unseen_id = false;  // among those
+    };
+
+    static FailureKey key_of(const FailedRun& failed) {
+        return {failed.run, failed.pattern.symptom};
+    }
+    ClassifiedRun without_known(const FinishedRun& run);
+    void pass_on(HeldRun& held, Receiver& receiver) const;
+    void pass_on_held_runs(Receiver& receiver);
+
+    // In base_rules.cpp
+    bool needs_comparison(const FailedRun& failed) const;
+    void add_suspects(const FinishedRun& run, const std::vector<FailedRun>& failures);
+    bool is_batch_due() const;
+    void repeat_with_base();
+    void decide_rest();
+    std::vector<std::pair<Suspect, SuspectedFailure*>> frequent_consequences();
+    bool is_settled(const FailedRun& failed) const;
+    void find_effects();
+
+    // In upgrade_rules.cpp
+    bool only_looks_known(const FailedRun& failed);
+
+    Variants& variants_;
+    KnownCauses known_;
+    std::optional<WithBase> base_;
+    std::map<FailureKey, SuspectedFailure> compared_;
+    std::map<FailureKey, UpgradeVerdict> upgrade_verdicts_;
+    std::list<HeldRun> held_;
+    bool is_finished_ = false;
+};
+
+// Returns the failure as a comparison takes it, by the finding with which it began.
+Suspect suspect_of(const FailedRun& failed);
+
+}  // namespace whitewater::scenarios

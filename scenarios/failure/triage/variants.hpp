@@ -1,0 +1,40 @@
+// The versions of the Raft with which the classifier can repeat a run.
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/failure/triage/version.hpp"
+
+namespace whitewater::scenarios {
+
+// A change, and the version before it.
+struct BaseVariants {
+    RaftVersion& change;
+    RaftVersion& base;
+    std::uint64_t budget = 0;  // about the events for comparing all failures
+};
+
+// The three ways to run a scenario that has upgrades. To run a version alone, all servers get it,
+// so that `upgrade n1` is only a restart.
+struct UpgradeVariants {
+    std::unique_ptr<RaftVersion> mixed;
+    std::unique_ptr<RaftVersion> old_alone;
+    std::unique_ptr<RaftVersion> new_alone;
+    std::uint64_t budget = 0;  // about the events for comparing the first with one of the others
+};
+
+class Variants {
+  public:
+    virtual ~Variants() = default;
+
+    // Returns nullopt if there is no base.
+    virtual std::optional<BaseVariants> for_base() = 0;
+    // Returns nullopt if the failure's run has only one version. A kept failure may have another
+    // old version than the search, so each failure gets its own variants.
+    virtual std::optional<UpgradeVariants> for_upgrade(const FailedRun& failed) = 0;
+    virtual bool is_interrupted() const = 0;
+};
+
+}  // namespace whitewater::scenarios

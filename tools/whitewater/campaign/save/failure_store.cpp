@@ -1,0 +1,207 @@
+// Saves a failure with few files at first, and later adds its report and its shrunk run.
+#include "tools/whitewater/campaign/save/failure_store.hpp"
+
+#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::RunResult;
+
+namespace {
+
+// Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
+SimulationOptions outlasting_interrupts(SimulationOptions options) {
+    options.is_interrupted = interrupt_with_grace();
+    return options;
+}
+
+}  // namespace
+
+void FailureStore::add(FailedRun& failed) {
+    if (!failed.is_kept && names_.assign(failed)) unsaved_.push_back(failed);
+}
+
+// Returns the folder for a cause's example. The first failure with this ID was saved only so that
+// it couldn't get lost. A shorter run gives a better report, so the example takes over that folder,
+// unless it already has another shrunk run.
+std::string FailureStore::folder_of_example(const FailedRun& failed) {
+    const FailureFolder first(std::exchange(names_.first_folder_like(failed), ""));
+    if (has_scenario_of(first, failed)) return first.path();
+    if (first.path().empty() || first.has(failure_files::shrunk))
+        return names_.reserve(failed, source_.folder_for(failed.finding));
+    examples_.erase(first.path());
+    return first.path();
+}
+
+bool FailureStore::has_scenario_of(const FailureFolder& folder, const FailedRun& failed) const {
+    return folder.is_complete() && folder.text_of(failure_files::scenario)
+                                       .ends_with(print(source_.original(failed.run).scenario));
+}
+
+FailureStore::Example& FailureStore::example_of(const FailedRun& failed) {
+    if (const auto known = examples_.find(failed.folder); known != examples_.end())
+        return known->second;
+    const OriginalRun original = source_.original(failed.run);
+    Example example{original.scenario, with_known_ids(original.options, failed.behind), failed};
+    return examples_.emplace(failed.folder, std::move(example)).first->second;
+}
+
+bool FailureStore::searches_harm(const FailedRun& failed) const {
+    return options_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
+}
+
+// Returns true if, before --resume, an earlier process has written the last file of this failure's
+// folder. It may have been killed while it saved or shrank the failure.
+bool FailureStore::is_finished(const FailedRun& failed) const {
+    const char* last = failure_files::report;
+    if (options_.shrinks && can_shrink(failed.finding.verdict))
+        last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
+    return options_.is_resumed && FailureFolder(failed.folder).has(last);
+}
+
+// Saves the queued failures, except those that an earlier process has finished. The first with each
+// ID is also queued for shrinking. Returns the failures that it hasn't skipped.
+std::vector<FailedRun> FailureStore::save_new(const RunResult* found) {
+    std::vector<FailedRun> saved;
+    for (FailedRun& failed : std::exchange(unsaved_, {})) {
+        // A finished failure takes its ID, too. Otherwise, a resumed search would shrink a second
+        // failure with that ID.
+        const bool is_first_with_id = queued_ids_.insert(failed.finding.id).second;
+        if (is_finished(failed)) continue;
+        const bool is_shrinkable =
+            options_.shrinks && can_shrink(failed.finding.verdict) && !failed.folder.empty();
+        if (is_first_with_id && is_shrinkable)
+            unshrunk_.emplace(urgency_of(failed.finding), failed);
+        saved.push_back(std::move(failed));
+    }
+    for (const FailedRun& failed : saved)
+        if (!failed.folder.empty()) save(failed, found);
+    return saved;
+}
+
+void FailureStore::announce(const FailedRun& failed, const char* opening) {
+    line_.clear();
+    const Plan& plan = campaign_.summary.plan();
+    const std::size_t index = failed.run.scenario;
+    print_err("{}seed {}{} fails: {}\n", opening, failed.run.seed,
+              plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
+              failed.finding.id);
+    last_announced_id_ = failed.finding.id;
+}
+
+// Writes the few files that repeat a failure into its folder. The report is slow to make, so
+// add_report() writes it later. `found` is the result of the latest run, or null. If that isn't
+// about this failure, the run is repeated.
+void FailureStore::save(const FailedRun& failed, const RunResult* found) {
+    if (examples_.contains(failed.folder)) return;  // this process has already saved it
+    Example& example = example_of(failed);
+    const scenarios::Scenario& scenario = example.scenario;
+    // Saving would remove a shrunk scenario, which somebody may have edited.
+    const FailureFolder folder(failed.folder);
+    if (folder.has(failure_files::shrunk)) return;
+    const bool was_saved_before_resume =
+        options_.is_resumed && folder.has(failure_files::report) && has_scenario_of(folder, failed);
+    if (was_saved_before_resume) return;
+    const SimulationOptions options = outlasting_interrupts(example.options);
+    const bool is_as_found = found != nullptr && found->findings.front().id == failed.finding.id;
+    RunResult result = is_as_found ? *found : result_in_new_process(scenario, options);
+    result.raft = options.raft();
+    // If it has passed this time, or was cut short, keep the original finding.
+    if (result.findings.empty() || was_interrupted(result)) {
+        result.verdict = failed.finding.verdict;
+        result.findings = {failed.finding};
+    }
+    line_.clear();
+    const std::string symptom = scenarios::id_without_hash(failed.pattern.symptom);
+    if (WorkerFolderWriter(options, line_).save_without_report(folder, scenario, result, symptom))
+        example.unreported = std::move(result);
+}
+
+void FailureStore::add_report(const std::string& folder) {
+    const auto saved = examples_.find(folder);
+    if (saved == examples_.end() || !saved->second.unreported) return;
+    Example& example = saved->second;
+    const RunResult result = *std::exchange(example.unreported, std::nullopt);
+    const SimulationOptions options = outlasting_interrupts(example.options);
+    line_.clear();
+    const auto verdict = campaign_.classifier.classify_upgrade(example.failure);
+    line_.clear();
+    WorkerFolderWriter writer(options, line_);
+    if (verdict) {
+        campaign_.summary.add_verdict(example.failure, *verdict);
+        writer.write(FailureFolder(folder).file(failure_files::upgrade), to_json(*verdict));
+    }
+    writer.add_report(FailureFolder(folder), example.scenario, result);
+    note_recording_error(writer);
+    if (campaign_.page) campaign_.page->forget(folder);
+}
+
+void FailureStore::add_reports() {
+    for (const auto& [folder, example] : examples_) add_report(folder);
+}
+
+void FailureStore::shrink_most_severe() {
+    const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
+    const std::string& id = failed.finding.id;
+    line_.clear();
+    const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
+    if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
+        print_err("shrinking {}\n", id);
+    shrink(failed);
+}
+
+// Shrinks a saved failure, and adds the result to its folder. If the failure only breaks a rule, it
+// also searches for harm that this leads to. Each folder is tried only once. The original run gets
+// its report first, because shrinking may fail or be interrupted.
+void FailureStore::shrink(const FailedRun& failed) {
+    const FailureFolder folder(failed.folder);
+    if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
+    add_report(failed.folder);
+    // The page remembers what it has read in the folder, and shrinking is about to change that.
+    if (campaign_.page) campaign_.page->forget(failed.folder);
+    const scenarios::Scenario& scenario = example_of(failed).scenario;
+    const SimulationOptions& options = example_of(failed).options;
+    WorkerFolderWriter writer(options, line_);
+    const auto shrunk = writer.shrink(folder, scenario);
+    line_.clear();
+    if (!shrunk) return;
+    // Leave out the scenario's first comment, because the summary states the finding anyway.
+    if (options.verbose && options_.has_causes)
+        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+    if (shrunk->cutoff != scenarios::Cutoff::none)
+        print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
+    if (searches_harm(failed)) writer.search_harm_and_add(folder, scenario, *shrunk);
+    note_recording_error(writer);
+    line_.clear();
+}
+
+// One crash of the recording usually hits every report, so the summary lists only the first.
+void FailureStore::note_recording_error(const WorkerFolderWriter& writer) {
+    if (writer.recording_error() && !std::exchange(has_recording_error_, true))
+        campaign_.summary.add_problem(*writer.recording_error());
+}
+
+FailureFolder FailureStore::save_example(FailedRun failed, const std::function<bool()>& has_time) {
+    if (!options_.has_fixed_folder_names) {
+        // Only the first failure with this ID and symptom has a folder so far.
+        if (!has_time() && !campaign_.classifier.blames_upgrade(failed))
+            return FailureFolder(names_.first_folder_like(failed));
+        failed.folder = folder_of_example(failed);
+    }
+    save(failed, nullptr);
+    const bool is_due =
+        options_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
+    if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
+        print_err("shrinking {}\n", failed.folder);
+        shrink(failed);
+    }
+    return FailureFolder(failed.folder);
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,94 @@
+// Saves the failures of a campaign in their folders, writes their reports, and shrinks them.
+//
+// A new failure is saved before it is announced, with only the few files that repeat it. A report
+// is slow to make, so most failures get one only if the summary names them as an example.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "tools/whitewater/campaign/page/page_file.hpp"
+#include "tools/whitewater/campaign/save/folder_names.hpp"
+#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/support/progress.hpp"
+
+namespace whitewater::tools {
+
+class WorkerFolderWriter;
+
+class FailureStore {
+  public:
+    // The other parts of a campaign. They must outlive the store.
+    struct Campaign {
+        const RunSource& source;
+        scenarios::FailureClassifier& classifier;
+        Summary& summary;
+        std::optional<PageFile>& page;
+        ProgressLine& line;
+    };
+    FailureStore(Campaign campaign, SaveOptions options) : campaign_(campaign), options_(options) {}
+
+    // Names the failure's folder, and queues it for save_new() if it is the first of its kind.
+    void add(scenarios::FailedRun& failed);
+    // Saves the queued failures, and returns them. `found` is the result of the run that was
+    // counted last, or null.
+    std::vector<scenarios::FailedRun> save_new(const scenarios::RunResult* found);
+    // Prints a line such as "seed 7 fails: ID".
+    void announce(const scenarios::FailedRun& failed, const char* opening = "");
+
+    // Writes the report, the replay page, and the calls to the Raft, unless the folder has them.
+    void add_report(const std::string& folder);
+    void add_reports();
+
+    // Returns how many saved failures wait to be shrunk. At most one for each ID does.
+    std::size_t unshrunk() const { return unshrunk_.size(); }
+    void shrink_most_severe();
+    // Returns the folder of a cause's example. It saves and shrinks that if `has_time` allows.
+    FailureFolder save_example(scenarios::FailedRun failed, const std::function<bool()>& has_time);
+
+    // These two are in saved_suspects.cpp. A suspect is a failure of which it is still open whether
+    // the base has it. It doesn't count for the verdict, and gets no report.
+    void update_saved_suspects();
+    // Makes this the saved example of the suspects with its ID, and returns the folder.
+    std::string save_suspect(scenarios::FailedRun failed);
+
+  private:
+    // The scenario and the options that repeat a saved failure.
+    struct Example {
+        scenarios::Scenario scenario;
+        SimulationOptions options;
+        scenarios::FailedRun failure;
+        // The result, until its report is written.
+        std::optional<scenarios::RunResult> unreported{};
+    };
+
+    std::string folder_of_example(const scenarios::FailedRun& failed);
+    bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
+    Example& example_of(const scenarios::FailedRun& failed);
+    bool searches_harm(const scenarios::FailedRun& failed) const;
+    bool is_finished(const scenarios::FailedRun& failed) const;
+    void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);
+    void shrink(const scenarios::FailedRun& failed);
+    void note_recording_error(const WorkerFolderWriter& writer);
+
+    Campaign campaign_;
+    const RunSource& source_ = campaign_.source;
+    ProgressLine& line_ = campaign_.line;
+    SaveOptions options_;
+    FolderNames names_{source_, options_};
+    std::map<std::string, scenarios::FailedRun> saved_suspects_;  // by ID
+    std::map<std::string, Example> examples_;                     // by the folders that were saved
+    std::vector<scenarios::FailedRun> unsaved_;
+    std::set<std::string> queued_ids_;
+    std::multimap<Urgency, scenarios::FailedRun> unshrunk_;
+    std::set<std::string> shrunk_folders_;  // including those whose shrinking has failed
+    std::string last_announced_id_;         // the ID that was printed last
+    bool has_recording_error_ = false;
+};
+
+}  // namespace whitewater::tools

@@ -1,0 +1,16 @@
+// The summary's entries for the failures that `whitewater keep` has saved: known, gone, or back.
+#pragma once
+
+#include <vector>
+
+#include "scenarios/failure/triage/known_causes.hpp"
+#include "tools/whitewater/campaign/plan.hpp"
+#include "tools/whitewater/report/digest.hpp"
+
+namespace whitewater::tools {
+
+// A kept failure without a [[known]] entry must pass, so it is listed only if it fails again, and
+// then as new.
+std::vector<ListedFailure> listed_kept(const scenarios::KnownCauses& known, const Plan& plan);
+
+}  // namespace whitewater::tools
