@@ -57,7 +57,8 @@ Trial VersionComparison::Inquiry::trial(SeedChoice seeding) const {
     constexpr std::uint64_t spare_events = 2'000;
     const bool ends_early = seeding == SeedChoice::close && suspect->event != 0;
     const std::uint64_t limit = ends_early ? 2 * suspect->event + spare_events : most_events;
-    return {suspect->run, suspect->known, std::min(limit, most_events), seeding, pairs};
+    return {suspect->run, suspect->known, std::min(limit, most_events),
+            seeding,      pairs,          suspect->scenario};
 }
 
 // Returns the events that the run takes from the budget.
@@ -80,7 +81,10 @@ std::vector<RunResult> VersionComparison::add(const std::vector<Suspect*>& suspe
     std::vector<Trial> trials;
     trials.reserve(suspects.size());
     for (const Suspect* suspect : suspects)
-        trials.push_back({suspect->run, suspect->known, event_limit_for_rerun(suspect->events)});
+        trials.push_back({.run = suspect->run,
+                          .known = suspect->known,
+                          .most_events = event_limit_for_rerun(suspect->events),
+                          .scenario = suspect->scenario});
     std::vector<RunResult> results = base_.run(trials);
     // After Ctrl-C, there are fewer results than suspects.
     for (std::size_t i = 0; i < results.size(); ++i) {

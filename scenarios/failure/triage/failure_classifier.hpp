@@ -26,6 +26,7 @@
 //             the change, it is old, and otherwise it may stay unattributed.
 #pragma once
 
+#include <functional>
 #include <list>
 #include <map>
 #include <optional>
@@ -38,6 +39,7 @@
 #include "scenarios/failure/triage/comparison.hpp"
 #include "scenarios/failure/triage/known_causes.hpp"
 #include "scenarios/failure/triage/variants.hpp"
+#include "scenarios/search/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 
@@ -103,6 +105,11 @@ class FailureClassifier {
     // Returns true if the failure is known to belong to the upgrade. It starts no trial.
     bool blames_upgrade(const FailedRun& failed) const;
 
+    // Shrinks the failure with `shrink_with`, and returns a result that has the same
+    // classification.
+    using Shrink = std::function<std::optional<Shrunk>(Shrinker::Guard)>;
+    std::optional<Shrunk> shrink(const FailedRun& failed, const Shrink& shrink_with);
+
     // Returns the failures that were compared with the base, with the evidence so far.
     const std::map<FailureKey, SuspectedFailure>& compared() const { return compared_; }
     // Returns the verdict so far. REQUIRES: the failure was added, and isn't known.
@@ -145,7 +152,12 @@ class FailureClassifier {
     void find_effects();
 
     // In upgrade_rules.cpp
+    static UpgradeVerdict judge_upgrade(const Suspect& failure, const UpgradeVariants& variants,
+                                        std::uint64_t budget);
     bool only_looks_known(const FailedRun& failed);
+
+    // In shrinking_rules.cpp
+    bool has_slipped(const FailedRun& failed, const Shrunk& shrunk);
 
     Variants& variants_;
     KnownCauses known_;

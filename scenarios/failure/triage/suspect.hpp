@@ -53,6 +53,7 @@ struct Suspect {
     Time time{};                    // a run has to get this far to show the failure
     std::set<std::string> known{};  // IDs of other failures that would end its run first
     std::uint64_t events = 0;       // of its run
+    std::string scenario{};         // as for a Trial
     bool is_consequence = false;    // it follows from another failure; reported only if it is new
 
     Attribution attribution{};

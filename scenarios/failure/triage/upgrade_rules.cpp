@@ -64,13 +64,16 @@ struct VersionAlone {
     std::string evidence() const { return evidence_for(failure, "the mixed cluster", name); }
 };
 
-UpgradeVerdict judge_upgrade(const Suspect& failure, const UpgradeVariants& variants) {
+}  // namespace
+
+// Repeats the failure's run with each variant. Each of the two comparisons gets `budget` events.
+UpgradeVerdict FailureClassifier::judge_upgrade(const Suspect& failure,
+                                                const UpgradeVariants& variants,
+                                                std::uint64_t budget) {
     using enum UpgradeVerdict::Owner;
     SharedTrials mixed(*variants.mixed);
-    VersionAlone older{
-        "the old version alone", failure, {mixed, *variants.old_alone, variants.budget}};
-    VersionAlone newer{
-        "the new version alone", failure, {mixed, *variants.new_alone, variants.budget}};
+    VersionAlone older{"the old version alone", failure, {mixed, *variants.old_alone, budget}};
+    VersionAlone newer{"the new version alone", failure, {mixed, *variants.new_alone, budget}};
     for (VersionAlone* version : {&older, &newer}) {
         version->comparison.add({&version->failure});
         if (!version->has_failure()) version->comparison.decide_rest();
@@ -91,15 +94,15 @@ UpgradeVerdict judge_upgrade(const Suspect& failure, const UpgradeVariants& vari
                                  with_old.count, with_new.with_base, with_new.count)};
 }
 
-}  // namespace
-
 std::optional<UpgradeVerdict> FailureClassifier::classify_upgrade(const FailedRun& failed) {
     if (const auto known = upgrade_verdicts_.find(key_of(failed)); known != upgrade_verdicts_.end())
         return known->second;
     if (!is_comparable(failed.finding.verdict)) return std::nullopt;
     const std::optional<UpgradeVariants> variants = variants_.for_upgrade(failed);
     if (!variants) return std::nullopt;
-    const UpgradeVerdict verdict = judge_upgrade(suspect_of(failed), *variants);
+    const std::uint64_t budget =
+        variants->is_brief ? brief_share_of(variants->budget) : variants->budget;
+    const UpgradeVerdict verdict = judge_upgrade(suspect_of(failed), *variants, budget);
     if (variants_.is_interrupted()) return std::nullopt;
     return upgrade_verdicts_[key_of(failed)] = verdict;
 }

@@ -9,6 +9,12 @@
 
 namespace whitewater::scenarios {
 
+// Returns the budget for a comparison of which there are many, such as one for each failure of an
+// upgrade in a search.
+inline std::uint64_t brief_share_of(std::uint64_t budget) {
+    return budget / 8;
+}
+
 // A change, and the version before it.
 struct BaseVariants {
     RaftVersion& change;
@@ -23,6 +29,7 @@ struct UpgradeVariants {
     std::unique_ptr<RaftVersion> old_alone;
     std::unique_ptr<RaftVersion> new_alone;
     std::uint64_t budget = 0;  // about the events for comparing the first with one of the others
+    bool is_brief = false;     // the comparison gets only a share of that
 };
 
 class Variants {

@@ -18,6 +18,7 @@ struct Trial {
     std::uint64_t most_events = no_tighter_limit;  // the scenario's own limit applies, too
     SeedChoice seeding{};
     std::uint64_t number = 0;  // makes the seed or the delays differ from trial to trial
+    std::string scenario{};    // if not empty, this text takes the place of the run's scenario
 };
 
 // Returns the limit of events for repeating a run that had `events`. Another seed may make it

@@ -399,7 +399,11 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Scenario>& ca
             return fails_any_raft(candidates[i], best_.finding) &&
                    !fails_any_raft(best_.scenario, best_.finding);
         };
-        if (is_same_failure(result) && !blames_scenario()) {
+        const auto passes_guard = [&] {
+            return !guard_ ||
+                   guard_({candidates[i], gravest_of_failure(result), result.figures.records});
+        };
+        if (is_same_failure(result) && !blames_scenario() && passes_guard()) {
             adopt(candidates[i], result);
             found = i;
         }

@@ -82,6 +82,11 @@ class Shrinker {
     using Mark = std::function<std::string(const RunResult&)>;
     std::optional<Shrunk> shrink(const Scenario& failing, Mark mark_of = {});
 
+    // Sets a last test for each simpler scenario that fails in the same way, such as whether
+    // another Raft passes it. It may be empty.
+    using Guard = std::function<bool(const Shrunk&)>;
+    void set_guard(Guard guard) { guard_ = std::move(guard); }
+
   private:
     // A scenario with more steps is hard to read, so it is worth more runs.
     static constexpr std::size_t readable_steps = 10;
@@ -113,6 +118,7 @@ class Shrinker {
     Executor& executor_;
     Report report_;
     Mark mark_of_;
+    Guard guard_;
     Shrunk best_;
     std::string mark_;                  // of the run of `best_`
     std::string first_hazard_;          // in the run of `best_`

@@ -54,6 +54,8 @@ std::string Trials::lack_in(const RunId& run) const {
 // The variation depends only on the seed and the trial's number, so both versions get the same.
 Trials::Prepared Trials::prepare(const Trial& trial) const {
     auto [scenario, options] = original_of_(trial.run);
+    if (!trial.scenario.empty())
+        scenario = scenarios::parse(trial.scenario, scenario.source.file).value();
     options.guest = version_;
     drop_unknown_options(version_->raft(), scenario);
     const bool lacks_steps = !why_cannot_run(version_->raft(), scenario).empty();

@@ -20,14 +20,13 @@ std::optional<scenarios::BaseVariants> WorkerVariants::for_base() {
 
 std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(
     const scenarios::FailedRun& failed) {
-    // A brief comparison gets this fraction of the events that `test` has for its base.
-    constexpr std::uint64_t comparisons_in_a_budget = 8;
     const OriginalRun original = setup_.original_of(failed.run);
     if (!mixes_versions(original.scenario)) return std::nullopt;
 
     const std::string progress = "trying each version alone: " + failed.finding.id;
     // With a whole server, that can take minutes, and a log has no progress line.
-    if (setup_.effort == Effort::thorough && !ProgressLine::is_visible())
+    if (setup_.effort == Effort::thorough && !ProgressLine::is_visible() &&
+        announced_.emplace(failed.run, failed.finding.id).second)
         print_err("{}\n", progress);
     const Guest& guest = *original.options.guest;
     const auto trials_with = [&](Guest::Versions versions) {
@@ -35,11 +34,10 @@ std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(
             guest.running(versions), [original](const RunId&) { return OriginalRun(original); },
             original.options, [this, progress] { line_.show(progress); });
     };
-    std::uint64_t budget = events_to_compare(guest);
-    if (setup_.effort == Effort::brief) budget /= comparisons_in_a_budget;
     return scenarios::UpgradeVariants{trials_with(Guest::Versions::both),
                                       trials_with(Guest::Versions::only_old),
-                                      trials_with(Guest::Versions::only_new), budget};
+                                      trials_with(Guest::Versions::only_new),
+                                      events_to_compare(guest), setup_.effort == Effort::brief};
 }
 
 void WorkerVariants::end_workers() {

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 
 #include "scenarios/failure/triage/variants.hpp"
 #include "tools/whitewater/campaign/base/trials.hpp"
@@ -39,6 +40,7 @@ class WorkerVariants final : public scenarios::Variants {
     ProgressLine& line_;
     std::optional<Trials> change_;
     std::optional<Trials> base_;
+    std::set<std::pair<RunId, std::string>> announced_;  // the failures of upgrades, by run and ID
 };
 
 }  // namespace whitewater::tools

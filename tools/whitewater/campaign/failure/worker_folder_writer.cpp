@@ -8,11 +8,8 @@
 #include "scenarios/failure/cause/failure_pattern.hpp"
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/report/found_files.hpp"
-#include "scenarios/failure/report/upgrade_verdict.hpp"
 #include "scenarios/failure/saved_defaults.hpp"
-#include "scenarios/failure/triage/same_failure.hpp"
 #include "scenarios/failure/words.hpp"
-#include "tools/whitewater/campaign/base/lacking.hpp"
 #include "tools/whitewater/campaign/run_files.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
@@ -85,44 +82,16 @@ void add_first_difference(const FirstDifference& difference, std::vector<kv::Sen
 WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
     : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
 
-std::optional<Shrunk> WorkerFolderWriter::shrink(const FailureFolder& folder,
-                                                 const Scenario& scenario) {
+std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
+                                                 scenarios::Shrinker::Guard guard) {
     std::string line = "shrinking";
     PoolExecutor executor(options_, stage_reporter(line, progress_), limits_for(options_));
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
-    std::optional<Shrunk> shrunk = shrinker.shrink(scenario, scenarios::symptom_in);
-    if (!shrunk || options_.is_interrupted() || has_slipped(folder, *shrunk) ||
-        !add(folder, *shrunk))
-        return std::nullopt;
-    return shrunk;
-}
-
-// Returns true if shrinking has slipped to an older bug with the same ID. The version before the
-// change then fails the shrunk run, too. For a failure of the upgrade, one version alone does.
-bool WorkerFolderWriter::has_slipped(const FailureFolder& folder, const Shrunk& shrunk) {
-    if (options_.base && also_fails(options_.base, "the base", shrunk)) return true;
-    const auto verdict = upgrade_verdict_in(folder);
-    if (!verdict || !verdict->blames_upgrade()) return false;
-    const Guest& guest = *options_.guest;
-    return also_fails(guest.running(Guest::Versions::only_old), "the old version alone", shrunk) ||
-           also_fails(guest.running(Guest::Versions::only_new), "the new version alone", shrunk);
-}
-
-// Returns true, and says so, if this version fails the shrunk run with the same ID.
-bool WorkerFolderWriter::also_fails(const std::shared_ptr<Guest>& version, const char* name,
-                                    const Shrunk& shrunk) {
-    if (!why_cannot_run(version->raft(), shrunk.scenario).empty()) return false;
-    SimulationOptions with_version = options_;
-    with_version.guest = version;
-    if (match_in(result_in_new_process(shrunk.scenario, with_version), shrunk.finding.id) ==
-        nullptr)
-        return false;
-    progress_.clear();
-    print_err("{} fails the shrunk run, too, so the folder keeps the original one\n", name);
-    return true;
+    shrinker.set_guard(std::move(guard));
+    return shrinker.shrink(scenario, scenarios::symptom_in);
 }
 
 // Searches for a continuation of the run in which the broken rule does harm, such as a lost write,

@@ -14,10 +14,10 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Both arguments must outlive this object.
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
-    // Shrinks the failure within limits of runs and time, adds the shrunk run to the folder, and
-    // returns it. Returns nullopt if that fails, and after Ctrl-C.
-    std::optional<scenarios::Shrunk> shrink(const FailureFolder& folder,
-                                            const scenarios::Scenario& scenario);
+    // Shrinks the failure within limits of runs and time. Returns nullopt if the scenario doesn't
+    // fail again.
+    std::optional<scenarios::Shrunk> shrink(const scenarios::Scenario& scenario,
+                                            scenarios::Shrinker::Guard guard);
     // Searches for a continuation in which the broken rule does harm, such as a lost write. Then
     // adds the shrunk run and that answer to the folder. `found` is the scenario before it was
     // shrunk. After Ctrl-C, it changes nothing, and returns false.
@@ -36,10 +36,6 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     std::string page_of(const Bytes& trace, const scenarios::RecordedRun& run,
                         const std::string& command) override;
     bool keep(const std::string& earlier, const std::string& copy) override;
-
-    bool has_slipped(const FailureFolder& folder, const scenarios::Shrunk& shrunk);
-    bool also_fails(const std::shared_ptr<Guest>& version, const char* name,
-                    const scenarios::Shrunk& shrunk);
 
     const SimulationOptions& options_;
     ProgressLine& progress_;

@@ -168,9 +168,12 @@ void FailureStore::shrink(const FailedRun& failed) {
     const scenarios::Scenario& scenario = example_of(failed).scenario;
     const SimulationOptions& options = example_of(failed).options;
     WorkerFolderWriter writer(options, line_);
-    const auto shrunk = writer.shrink(folder, scenario);
+    const auto shrunk = campaign_.classifier.shrink(failed, [&](scenarios::Shrinker::Guard guard) {
+        return writer.shrink(scenario, std::move(guard));
+    });
+    const bool is_added = shrunk && !options.is_interrupted() && writer.add(folder, *shrunk);
     line_.clear();
-    if (!shrunk) return;
+    if (!is_added) return;
     // Leave out the scenario's first comment, because the summary states the finding anyway.
     if (options.verbose && options_.has_causes)
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");

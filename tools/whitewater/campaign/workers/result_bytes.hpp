@@ -51,7 +51,8 @@ inline auto fields_of(scenarios::CallPart& part) {
 }
 
 inline auto fields_of(scenarios::Trial& trial) {
-    return std::tie(trial.run, trial.known, trial.most_events, trial.seeding, trial.number);
+    return std::tie(trial.run, trial.known, trial.most_events, trial.seeding, trial.number,
+                    trial.scenario);
 }
 
 // Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable
