@@ -99,6 +99,7 @@ void ChangeEffects::repeat_passed_runs(std::uint64_t budget) {
             if (is_complete) add_candidate({original.run}, result);
         }
     }
+    has_repeated_ = true;
     is_sample_ = passed_.repeated < runs.size();
 }
 

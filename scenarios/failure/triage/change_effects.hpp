@@ -52,6 +52,7 @@ class ChangeEffects {
     // Returns the first 10,000 runs. A long search has millions.
     const std::vector<RunOfChange>& runs() const { return runs_; }
     const ChangedRunCount& passed_runs() const { return passed_; }
+    bool has_repeated_passed_runs() const { return has_repeated_; }
     bool has_repeated_only_sample() const { return is_sample_; }
     // Returns one failure for each ID that the change has fixed.
     const std::vector<FailureOfBase>& fixes() const { return fixes_; }
@@ -64,6 +65,7 @@ class ChangeEffects {
     RaftVersion& base_;
     std::vector<RunOfChange> runs_;
     ChangedRunCount passed_;
+    bool has_repeated_ = false;
     bool is_sample_ = false;
     // By group_id_of(), and then by the length of the run.
     std::map<std::string, std::multimap<std::uint64_t, FailureOfBase>> candidates_;

@@ -45,6 +45,13 @@ void FailureClassifier::finish(Receiver& receiver) {
     find_effects();
 }
 
+void FailureClassifier::stop(Receiver& receiver) {
+    if (!base_) return;
+    repeat_with_base();
+    is_finished_ = true;
+    pass_on_held_runs(receiver);
+}
+
 // Counts each of the run's failures for the kept failure with the same cause, if there is one. If
 // that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
 // because a bug that was kept as fixed is back.

@@ -93,6 +93,8 @@ class FailureClassifier {
     // Spends the rest of the budget on the open failures, and passes all remaining runs on. Then it
     // looks for what the change has fixed.
     void finish(Receiver& receiver);
+    // Passes the remaining runs on after only their first trial, for a test that has failed anyway.
+    void stop(Receiver& receiver);
 
     // Compares the failure with each version alone, unless that was done before. Returns nullopt if
     // its run has only one version, or after Ctrl-C.

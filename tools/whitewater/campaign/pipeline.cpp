@@ -58,7 +58,10 @@ void Pipeline::save_and_announce(const scenarios::RunResult* found) {
 }
 
 void Pipeline::finish_comparison() {
-    classifier_.finish(*this);
+    if (has_failed_fast())
+        classifier_.stop(*this);
+    else
+        classifier_.finish(*this);
     variants_.end_workers();
 }
 

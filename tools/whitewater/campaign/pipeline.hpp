@@ -23,6 +23,9 @@ struct PipelineOptions {
     SimulationOptions simulation{};  // for trials; it has the base, if any
     // Gets the share of the comparison with the base that is done.
     std::function<void(double)> show_comparison{};
+    // For `test`. The log doesn't say whether a failure is new, so Plan::ends_at_failure can't stop
+    // it.
+    bool fails_fast = false;
 };
 
 class Pipeline final : scenarios::FailureClassifier::Receiver {
@@ -35,7 +38,10 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     // Saves the new failures of the counted runs, and prints a line for each. `found` is the result
     // of the run that was counted last, or null if that run came from a log.
     void save_and_announce(const scenarios::RunResult* found);
-    // Ends the comparison with the base, and counts the runs that have waited for it.
+    // Returns true if the test should start no further run.
+    bool has_failed_fast() const { return options_.fails_fast && summary_.has_failure(); }
+    // Ends the comparison with the base, and counts the runs that have waited for it. After
+    // has_failed_fast(), it leaves the open failures unattributed.
     void finish_comparison();
 
     // Groups the failures by cause, shrinks an example of each while `has_time` returns true, and

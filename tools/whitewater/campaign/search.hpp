@@ -29,7 +29,7 @@ class ResumableSearch {
     using Observer = std::function<void(const RunRecord&)>;
     std::optional<int> run(const WorkerTask& task, Observer observe = {});
 
-    bool is_complete() const { return progress_.is_complete(plan_); }
+    bool is_complete() const { return progress_.is_complete(plan_) || pipeline_.has_failed_fast(); }
     bool has_time_to_shrink() const;
     const SituationGrowth& situations() const { return situations_; }
 

@@ -64,6 +64,8 @@ class Summary {
     bool is_first(const scenarios::FailedRun& failed) const {
         return first_runs_.at({failed.finding.id, failed.pattern.symptom}) == failed.run;
     }
+    // Returns true if the campaign has failed, whatever its further runs do.
+    bool has_failure() const { return total_.failed > 0 || !other_problems_.empty(); }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
     const std::vector<Duration>& times() const { return times_; }

@@ -20,6 +20,7 @@ po::options_description test_options() {
     add("base", text_value("BASE"),
         "fail only on failures that this version doesn't have; name a git revision, a folder, a "
         "release of the library, or 'none'");
+    add("fail-fast", "stop after the first new failure");
     add("fail-unattributed", "also fail if the comparison with the base is inconclusive");
     add("no-coverage",
         "skip the check for changed functions that no run reaches (only done with a base)");
@@ -122,6 +123,7 @@ int test_command(const std::vector<std::string>& words) {
 
     TestPlan plan;
     plan.project = std::move(project.value());
+    plan.fails_fast = parsed.has("fail-fast");
     if (const auto code = complete(plan, parsed)) return *code;
     // After a change of directory, use an absolute path, so that printed paths work in the user's
     // shell.

@@ -185,7 +185,8 @@ void ChangeSummary::add_effects(Digest& digest) const {
         digest.totals += fmt::format("; {} fixed", fixes);
 
     std::vector<std::string> notes;
-    if (!plan_.options.is_interrupted()) notes.push_back(changed_runs_text(digest));
+    if (!plan_.options.is_interrupted() && classifier_.effects().has_repeated_passed_runs())
+        notes.push_back(changed_runs_text(digest));
     if (const std::set<std::string> harm = likely_harm(); !harm.empty())
         notes.push_back(
             fmt::format("warning: the change may have introduced harm: {}", fmt::join(harm, ", ")));

@@ -30,6 +30,7 @@ struct TestPlan {
     Plan search;
     bool has_fresh_seeds = false;
     bool is_resumed = false;
+    bool fails_fast = false;
 
     // These describe `options.base`, the version to compare with, if there is one.
     Base base;

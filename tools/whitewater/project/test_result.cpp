@@ -147,7 +147,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
         print_err("using fresh seeds from {}\n", plan.search.seeds->first);
     TestRuns runs(plan, folder);
     if (const auto code = runs.run_all()) return *code;
-    if (plan.saves_baseline && !plan.options.is_interrupted()) {
+    if (plan.saves_baseline && !plan.options.is_interrupted() && !runs.has_stopped_early()) {
         std::error_code reported_by_write;
         create_directories(std::filesystem::path(baseline_file).parent_path(), reported_by_write);
         if (write_file(baseline_file, runs.advice().to_json()))
@@ -159,10 +159,13 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
                                            list_by_status(plan, pipeline, causes, entries);
                                        });
     explain_known_words(plan, digest.failures);
-    compare_advice(plan, runs.advice(), digest);
-    if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
+    if (!runs.has_stopped_early()) {
+        compare_advice(plan, runs.advice(), digest);
+        if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
+    }
     // This replaces the totals, so it must come before add_effects(), which appends to them.
     conclude_test(plan, digest);
+    if (runs.has_stopped_early()) digest.totals += "; stopped by --fail-fast";
     if (plan.options.base)
         ChangeSummary(plan, pipeline).add_effects(digest);
     else

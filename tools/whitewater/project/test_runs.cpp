@@ -26,6 +26,7 @@ Plan plan_of_test(const TestPlan& test) {
     if (test.searches) plan.scenarios = test.search.scenarios;
     plan = plan_of(test.options, test.scenarios, plan);
     plan.options = test.search.options;
+    plan.ends_at_failure = test.fails_fast;
     for (const KeptFailure& kept : test.kept)
         plan.scenarios.push_back({kept.folder, print(kept.examples.front().forms.front())});
     return plan;
@@ -63,9 +64,9 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
                 {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.options.shrinks},
                  .page = PageFile(folder.page_file(), PageFile::Name::by_default),
                  .simulation = plan.options,
-                 .show_comparison = [this](double done) {
-                     show_progress(done, "comparing with the base");
-                 }}) {}
+                 .show_comparison =
+                     [this](double done) { show_progress(done, "comparing with the base"); },
+                 .fails_fast = plan.fails_fast}) {}
 
 Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
                              std::function<void()> show_progress) {
@@ -98,13 +99,15 @@ OriginalRun TestRuns::original(const RunId& run) const {
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
     ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
+    const auto goes_on = [&] { return !is_interrupted() && !pipeline_.has_failed_fast(); };
     retry_kept();
-    if (!test_.scenarios.empty() && !is_interrupted()) run_scenarios();
+    if (!test_.scenarios.empty() && goes_on()) run_scenarios();
     if (test_.searches && folder_.has_results())
         print_err("the runs that {} has logged aren't rerun\n", folder_.path());
     const auto count_advice = [this](const RunRecord& record) { advice_.add(record); };
-    if (test_.searches && !is_interrupted())
+    if (test_.searches && goes_on())
         if (const auto code = search.run(search_.task(), count_advice)) return code;
+    has_stopped_early_ = pipeline_.has_failed_fast();
     if (test_.options.base) finish_comparison();
     pipeline_.line().clear();
     if (is_interrupted())
@@ -188,6 +191,7 @@ void TestRuns::run_scenarios() {
         for (FailedRun& failed : answer.failures)
             failed.pattern = within(scenario, failed.finding, failed.pattern);
         take(run, answer);
+        if (pipeline_.has_failed_fast()) return AfterRun::nothing;
         // One run with the expected violation is enough, so skip the scenario's other seeds.
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return AfterRun::scenario;
@@ -195,7 +199,7 @@ void TestRuns::run_scenarios() {
             summary.add_unmet_must_violate(
                 run.scenario, *scenario.setup.must,
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
-        return AfterRun::run;
+        return pipeline_.has_failed_fast() ? AfterRun::nothing : AfterRun::run;
     };
     const ScenarioTask task{.options = run_options(test_.options),
                             .wants_ingredients = true,
@@ -216,7 +220,7 @@ void TestRuns::run_scenarios() {
 
 void TestRuns::finish_comparison() {
     pipeline_.line().clear();
-    print_err("comparing with the base {}\n", test_.base.title);
+    if (!has_stopped_early_) print_err("comparing with the base {}\n", test_.base.title);
     // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
     pipeline_.finish_comparison();

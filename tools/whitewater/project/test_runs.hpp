@@ -20,6 +20,8 @@ class TestRuns final : RunSource {
     std::optional<int> run_all();
 
     Pipeline& pipeline() { return pipeline_; }
+    // Returns true if --fail-fast has ended the runs, or the comparison with the base.
+    bool has_stopped_early() const { return has_stopped_early_; }
     const Baseline& advice() const { return advice_; }
 
     // Returns an object that repeats the test's runs with this version of the Raft.
@@ -51,6 +53,7 @@ class TestRuns final : RunSource {
     const std::string suspects_folder_ = folder_.path() + "/unattributed";
     Pipeline pipeline_;
     Baseline advice_;
+    bool has_stopped_early_ = false;
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_reruns_;
     Stopwatch watch_;
