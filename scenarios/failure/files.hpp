@@ -26,6 +26,8 @@ inline constexpr const char* standard_error = "stderr.txt";  // if the Raft wrot
 inline constexpr const char* plain = "plain.scenario";
 inline constexpr const char* shrunk = "shrunk.scenario";
 inline constexpr const char* shrunk_trace = "shrunk.trace";  // older folders lack it
+// The shortest scenario so far, if shrinking was interrupted.
+inline constexpr const char* partly_shrunk = "partly-shrunk.scenario";
 inline constexpr const char* harm_note = "harm.txt";  // one line: what a broken rule leads to
 // A subfolder with a run in which a broken rule does damage.
 inline constexpr const char* harm = "harm";

@@ -86,8 +86,8 @@ void remove_earlier_failure(const FailureFolder& folder) {
     using namespace failure_files;
     std::error_code may_be_missing;
     const FailureFolder inner(folder.file(harm));
-    for (const char* name : {shrunk, shrunk_trace, plain, trace, standard_error, report, calls,
-                             page, difference, upgrade}) {
+    for (const char* name : {shrunk, partly_shrunk, shrunk_trace, plain, trace, standard_error,
+                             report, calls, page, difference, upgrade}) {
         std::filesystem::remove(folder.file(name), may_be_missing);
         std::filesystem::remove(inner.file(name), may_be_missing);
     }
@@ -192,7 +192,10 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     // or killed.
     if (may_lead_to_harm(shrunk.finding.id) && !failure_origin_.needs_test)
         context.harm_note = "The search for harm that this run can lead to hasn't finished.";
-    return keep_earlier(folder, shrunk) && save_shrunk(folder, shrunk, context, "");
+    if (!keep_earlier(folder, shrunk) || !save_shrunk(folder, shrunk, context, "")) return false;
+    std::error_code may_be_missing;
+    std::filesystem::remove(folder.file(failure_files::partly_shrunk), may_be_missing);
+    return true;
 }
 
 // Saves the shrunk run of a broken rule, such as an unsaved vote, with the result of the search for

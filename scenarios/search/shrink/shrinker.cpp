@@ -192,6 +192,7 @@ void Shrinker::write_plainly(Loads loads) {
     if (loads == Loads::written_out && !is_random(best_.scenario)) return;
     if (executor_.is_interrupted()) return;
     const sim::Trace trace = executor_.record(best_.scenario);
+    if (executor_.is_interrupted()) return;
     const Finding failure = at_its_last_event(best_.finding, trace);
     // Operations that are written out meet other random losses than those of a load.
     const std::uint64_t affordable = executor_.events_for_other_seeds() / (best_.events + 1);
@@ -215,6 +216,7 @@ bool Shrinker::write_phase(std::uint64_t other_seeds) {
         executor_.is_interrupted())
         return false;
     const sim::Trace trace = executor_.record(best_.scenario);
+    if (executor_.is_interrupted()) return false;
     const Finding failure = at_its_last_event(best_.finding, trace);
     std::vector<Draft> drafts;
     if (const auto plain = plain_steps(best_.scenario, trace, failure, Loads::kept))
@@ -233,7 +235,9 @@ void Shrinker::write_repairs() {
     if (best_.scenario.setup.liveness == LivenessScope::off || executor_.is_interrupted()) return;
     if (best_.finding.name != "recovery" && needs_phase(best_.finding)) return;
     const Draft before = draft();
-    const auto repaired = with_repairs(best_.scenario, executor_.record(best_.scenario));
+    const sim::Trace trace = executor_.record(best_.scenario);
+    if (executor_.is_interrupted()) return;
+    const auto repaired = with_repairs(best_.scenario, trace);
     if (!repaired) return;
     tried_.clear();  // the original may have had these steps
     if (!adopt_first({*repaired}, many_seeds)) return;

@@ -19,6 +19,7 @@
 #include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -99,11 +100,11 @@ std::string short_stack(const RunResult& result) {
 
 }  // namespace
 
-// Ctrl-C doesn't stop this run: its result is known, so finish recording it.
+// The result of this run is known, so its recording may outlast Ctrl-C for a moment.
 const Bytes& RunFiles::binary(scenarios::RunId run) {
     if (!kept_ || kept_->first != run)
         keep(run, trace_of(options_.scenarios, run_options(options_),
-                           {run.scenario, run.seed, nullptr}));
+                           {run.scenario, run.seed, is_grace_over}));
     return kept_->second;
 }
 
@@ -122,8 +123,8 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
     write_standard_error(options_.trace_file, result.standard_error);
     const Bytes& trace = binary({result.seed, scenario});
     if (trace.empty()) {
-        print_err("cannot record seed {}, because its first event ended the process\n",
-                  result.seed);
+        print_err("cannot record seed {}, because {}\n", result.seed,
+                  is_grace_over() ? "of the interrupt" : "its first event ended the process");
         return;
     }
     if (!options_.trace_file.empty())

@@ -5,7 +5,6 @@
 #include <chrono>
 #include <csignal>
 #include <cstdlib>
-#include <optional>
 
 #include "scenarios/runner/verdict.hpp"
 
@@ -46,12 +45,10 @@ bool is_interrupted() {
     return interrupted.load() != 0;
 }
 
-std::function<bool()> interrupt_with_grace() {
-    return [end = std::optional<Clock::time_point>()]() mutable {
-        if (!is_interrupted()) return false;
-        if (!end) end = Clock::now() + std::chrono::seconds(1);
-        return Clock::now() >= *end;
-    };
+bool is_grace_over() {
+    constexpr Clock::duration grace = std::chrono::seconds(1);
+    const Clock::rep since = interrupted.load();
+    return since != 0 && Clock::now().time_since_epoch().count() - since >= grace.count();
 }
 
 }  // namespace whitewater::tools

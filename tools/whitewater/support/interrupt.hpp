@@ -1,8 +1,6 @@
 // Lets a command end in order after Ctrl-C, with everything that it has found so far.
 #pragma once
 
-#include <functional>
-
 namespace whitewater::tools {
 
 // Makes a request to terminate end the program at once, with the exit code of an interrupt. That
@@ -14,9 +12,9 @@ void exit_if_terminated();
 void catch_interrupts();
 bool is_interrupted();
 
-// Returns a test for a run that should finish despite Ctrl-C, such as the recording for a report.
-// It turns true a second after it has first seen the interrupt, because a stalled run can take
-// minutes. Each copy has its own second.
-std::function<bool()> interrupt_with_grace();
+// Returns true from a second after Ctrl-C on. Until then, a command may go on with the runs that
+// save what it has found, such as the recording for a report. They all share that second, because
+// a single stalled run can take minutes.
+bool is_grace_over();
 
 }  // namespace whitewater::tools

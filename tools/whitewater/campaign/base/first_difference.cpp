@@ -16,6 +16,7 @@
 #include "tools/whitewater/campaign/base/side_by_side.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -98,8 +99,10 @@ class SideBySideRun {
     // version crashes the worker in a call, the run is repeated, and only the old one gets that
     // call.
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
-        const WorkerTask task = [&](const Assignment&) { return answer(lenient_from); };
-        const Assignment assignment{0, scenario_.setup.seed, nullptr};
+        const WorkerTask task = [&](const Assignment& assignment) {
+            return answer(lenient_from, assignment);
+        };
+        const Assignment assignment{0, scenario_.setup.seed, is_grace_over};
         fatal_call_ = 0;  // none, because calls count from 1
         Outcome outcome = outcome_alone(task, assignment);
         if (outcome.death) {
@@ -118,7 +121,7 @@ class SideBySideRun {
   private:
     // Runs in the worker: simulates the scenario with both versions side by side. Returns the first
     // difference as find() reads it, or no bytes if there is none.
-    Bytes answer(std::uint64_t lenient_from) const {
+    Bytes answer(std::uint64_t lenient_from, const Assignment& assignment) const {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
         sim::Record event;
@@ -140,6 +143,7 @@ class SideBySideRun {
         scenarios::RunOptions with_twins = run_options(options_);
         with_twins.seed = scenario_.setup.seed;
         with_twins.trace = &trace;
+        with_twins.is_interrupted = assignment.should_stop;
         with_twins.consensus = twins.factory();
         scenarios::run(scenario_, with_twins);
         if (!twins.difference()) return {};

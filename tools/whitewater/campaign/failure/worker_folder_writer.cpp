@@ -15,6 +15,7 @@
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
 #include "tools/whitewater/report/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -94,6 +95,12 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
     return shrinker.shrink(scenario, scenarios::symptom_in);
 }
 
+void WorkerFolderWriter::add_unfinished(const FailureFolder& folder, const Shrunk& shrunk) {
+    const std::string file = folder.file(failure_files::partly_shrunk);
+    if (!write_file(file, text_of(shrunk))) return;
+    print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+}
+
 // Searches for a continuation of the run in which the broken rule does harm, such as a lost write,
 // and shrinks that. The rule is marked as known, so that runs go on past it. Returns true if the
 // answer was added to the folder, even if it is that no harm was found.
@@ -157,7 +164,8 @@ Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
     const std::vector<scenarios::Scenario> alone{scenario};
     outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
-                  {0, scenario.setup.seed, nullptr});
+                  {0, scenario.setup.seed, is_grace_over});
+    is_cut_short_ |= is_grace_over();
 }
 
 std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,

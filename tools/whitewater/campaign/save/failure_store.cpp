@@ -15,9 +15,9 @@ using scenarios::RunResult;
 
 namespace {
 
-// Returns options whose runs ignore Ctrl-C, so that a failure that was found is still saved.
+// Returns options whose runs outlast Ctrl-C for a moment, so that a failure still gets its files.
 SimulationOptions outlasting_interrupts(SimulationOptions options) {
-    options.is_interrupted = interrupt_with_grace();
+    options.is_interrupted = is_grace_over;
     return options;
 }
 
@@ -171,9 +171,10 @@ void FailureStore::shrink(const FailedRun& failed) {
     const auto shrunk = campaign_.classifier.shrink(failed, [&](scenarios::Shrinker::Guard guard) {
         return writer.shrink(scenario, std::move(guard));
     });
-    const bool is_added = shrunk && !options.is_interrupted() && writer.add(folder, *shrunk);
     line_.clear();
-    if (!is_added) return;
+    if (!shrunk) return;
+    if (options.is_interrupted()) return writer.add_unfinished(folder, *shrunk);
+    if (!writer.add(folder, *shrunk)) return;
     // Leave out the scenario's first comment, because the summary states the finding anyway.
     if (options.verbose && options_.has_causes)
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");

@@ -22,7 +22,7 @@ constexpr std::size_t batches_ahead = 16;
 constexpr int poll_ms = 100;
 
 // After Ctrl-C, workers get this long to end the current event. Then they may judge the run.
-constexpr std::chrono::milliseconds time_to_stop = std::chrono::seconds(1);
+constexpr std::chrono::milliseconds time_to_stop{500};
 
 }  // namespace
 
@@ -33,6 +33,9 @@ unsigned available_cores() {
 }
 
 Outcome outcome_alone(const WorkerTask& task, const Assignment& assignment) {
+    // A command may ask for dozens of runs on its way out, and starting a program takes a while.
+    if (assignment.should_stop && assignment.should_stop())
+        return {assignment.scenario, assignment.seed, {}, Death{Death::Cause::stopped, 0, {}}};
     Pool pool({{assignment.scenario, assignment.seed, assignment.seed}}, task,
               {.is_interrupted = assignment.should_stop});
     return *pool.next();

@@ -64,7 +64,7 @@ struct PoolOptions {
 // Returns the number of cores that this process may use.
 unsigned available_cores();
 
-// Runs the task for one seed in a new process.
+// Runs the task for one seed in a new process, unless it should stop already.
 Outcome outcome_alone(const WorkerTask& task, const Assignment& assignment);
 
 class Pool {

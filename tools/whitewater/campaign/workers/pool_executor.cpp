@@ -34,6 +34,8 @@ Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const Scenar
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
     PoolOptions pool_options{
         .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
+    // The limits on the work don't end a recording, but Ctrl-C does.
+    pool_options.is_interrupted = options_.is_interrupted;
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
     if (PersistentWorkers* workers = options_.persistent_workers.get()) {
         // These workers may have been forked before `scenarios` existed, so each run is sent to

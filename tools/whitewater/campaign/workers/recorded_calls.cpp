@@ -85,14 +85,18 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
         return tapped(assignment);
     };
-    const Assignment assignment{0, run.scenario.setup.seed, interrupt_with_grace()};
+    const Assignment assignment{0, run.scenario.setup.seed, is_grace_over};
     Outcome outcome = outcome_alone(task, assignment);
-    if (is_interrupted() && was_interrupted(answer_of(outcome).result)) return std::nullopt;
+    const auto was_stopped = [&] {
+        return is_interrupted() && was_interrupted(answer_of(outcome).result);
+    };
+    if (was_stopped()) return std::nullopt;
     run.calls = call_parts_in(calls);
     if (const std::optional<Finding> first_end = unexpected_end(outcome, run.result)) {
         const WorkerTask untapped =
             task_of(only_scenario, {.options = options, .is_recorded = true});
         outcome = outcome_alone(untapped, assignment);
+        if (was_stopped()) return std::nullopt;
         const std::optional<Finding> second_end = unexpected_end(outcome, run.result);
         // The adapter may crash in code that only a recorded run reaches, such as its logging. That
         // happens within a call, and is a failure like any other.
@@ -105,6 +109,7 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
         if (is_ours && second_end) return Bytes();  // even the trace alone can't be recorded
     }
     Bytes binary = trace_of(outcome, only_scenario, options);
+    if (binary.empty() && is_grace_over()) return std::nullopt;
     if (!binary.empty()) run.trace = trace_in(binary);
     return binary;
 }

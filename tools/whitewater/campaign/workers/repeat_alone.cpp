@@ -47,6 +47,11 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
         outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(repetition);
     RunResult& repeated = answer.result;
+    // Without its earlier findings, the run must not be logged, so that --resume repeats it.
+    if (was_interrupted(repeated)) {
+        result = std::move(repeated);
+        return {};
+    }
     // A repetition that gets as far as `steps` ends there, with the finding about the death.
     const bool ends_earlier = repeated.figures.steps != steps;
     // A Raft that isn't deterministic may go another way, and then the repetition tells nothing.

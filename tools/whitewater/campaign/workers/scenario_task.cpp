@@ -11,6 +11,7 @@
 #include "sim/base/check.hpp"
 #include "sim/trace/binary.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 
 namespace whitewater::tools {
 
@@ -214,7 +215,9 @@ Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options
 // again, and ends it just before the fatal event.
 Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
                const RunOptions& options) {
-    if (!outcome.death.has_value()) return answer_of(outcome).trace;
+    ScenarioAnswer answer = answer_of(outcome);
+    if (was_interrupted(answer.result)) return {};
+    if (!outcome.death.has_value()) return std::move(answer.trace);
     const Death& death = *outcome.death;
     if (death.activity.steps == 0) return {};
     ScenarioTask partial{.options = options, .is_recorded = true};
@@ -222,8 +225,9 @@ Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
         if (cluster.world().steps() >= death.activity.steps)
             throw EndOfRecording{finding_for(death)};
     };
-    const Assignment assignment{outcome.scenario, outcome.seed, nullptr};
-    return answer_of(outcome_alone(task_of(scenarios, partial), assignment)).trace;
+    const Assignment assignment{outcome.scenario, outcome.seed, is_grace_over};
+    answer = answer_of(outcome_alone(task_of(scenarios, partial), assignment));
+    return was_interrupted(answer.result) ? Bytes() : std::move(answer.trace);
 }
 
 sim::Trace trace_in(const Bytes& binary) {

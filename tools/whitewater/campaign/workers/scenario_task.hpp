@@ -74,7 +74,7 @@ ScenarioAnswer run_alone(const std::vector<scenarios::Scenario>& scenarios,
                          const ScenarioTask& task, const Assignment& assignment);
 
 // Returns the trace of one seed. If the run kills its worker, the trace ends before that event. If
-// that was the first event, the trace is empty.
+// that was the first event, or if Ctrl-C has ended the run, the trace is empty.
 Bytes trace_of(const std::vector<scenarios::Scenario>& scenarios,
                const scenarios::RunOptions& options, const Assignment& assignment);
 // Returns the trace in the outcome of a recorded task. If the worker died, records the run again up
