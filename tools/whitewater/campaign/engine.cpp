@@ -111,7 +111,7 @@ Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) 
 // recover the findings before a crash, and to confirm a new failure in a process of its own.
 // workers/worker.hpp explains how the seeds get to the workers.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
-                  Summary& summary) {
+                  std::vector<Duration>& times) {
     Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
@@ -150,7 +150,7 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
             answer.failures = failures_in({result, answer.ingredients}, nullptr, campaign.reach);
         if (campaign.reach == scenarios::SeparationScope::as_run) drop_lesser_advice(answer);
         if (options.is_interrupted()) blame_exit_on_interrupt(result);
-        summary.add_time(run.scenario, waited.elapsed());
+        times[run.scenario] = times[run.scenario] + waited.elapsed();
         next = campaign.take(run, std::move(answer));
         // The command needs no more seeds of this scenario.
         if (next == AfterRun::scenario) pool.skip(outcome->scenario);

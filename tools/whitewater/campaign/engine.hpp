@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/runs.hpp"
 #include "tools/whitewater/campaign/workers/scenario_task.hpp"
 
 namespace whitewater::tools {
@@ -33,9 +33,9 @@ struct CampaignRequest {
 // work. A result has no known findings left, and its failures are separated by cause.
 //
 // A run whose worker was killed from outside is tried once more. The first failure with each ID is
-// repeated in a new process, to see that it doesn't depend on earlier runs. The summary gets the
-// time that the runs took.
+// repeated in a new process, to see that it doesn't depend on earlier runs. `times` has an element
+// for each scenario, and gets the real time that its runs took.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
-                  Summary& summary);
+                  std::vector<Duration>& times);
 
 }  // namespace whitewater::tools

@@ -49,7 +49,7 @@ class Runner final : RunSource {
     // the exit code.
     int run_all() {
         announce();
-        if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_);
+        if (!options_.scenarios.empty()) run_campaign(campaign(), options_, summary_.times());
         flush_output();
         while (store_.unshrunk() > 0 && !options_.is_interrupted()) store_.shrink_most_severe();
         if (const std::string names = files_.unwritten_files(); !names.empty())

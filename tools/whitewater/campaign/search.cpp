@@ -53,7 +53,7 @@ std::optional<int> ResumableSearch::run(const WorkerTask& task, Observer observe
                             [this](RunId position) { return plan_.at(position.seed); }};
     request.reach = runs_.reach;
     if (shrinking_ == Shrinking::afterwards) request.slow_run_after = std::chrono::minutes(1);
-    run_campaign(request, options_, pipeline_.summary());
+    run_campaign(request, options_, pipeline_.summary().times());
     shrink_while([this] { return has_time_to_shrink(); });
     pipeline_.line().clear();
     return std::nullopt;

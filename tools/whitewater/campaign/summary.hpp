@@ -68,7 +68,7 @@ class Summary {
     bool has_failure() const { return total_.failed > 0 || !other_problems_.empty(); }
     const scenarios::Tally& total() const { return total_; }
     const scenarios::Tally& tally(std::size_t scenario) const { return tallies_[scenario]; }
-    const std::vector<Duration>& times() const { return times_; }
+    std::vector<Duration>& times() { return times_; }
     // Returns true if wasted work, such as needless elections, fails the campaign, and more runs
     // would hardly change that.
     bool is_far_over_a_budget() const;

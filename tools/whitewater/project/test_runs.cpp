@@ -215,7 +215,7 @@ void TestRuns::run_scenarios() {
         .run_of = run_of,
         .slow_run_after = std::chrono::minutes(1),
         .reach = SeparationScope::whole_run};
-    run_campaign(request, test_.options, summary);
+    run_campaign(request, test_.options, summary.times());
 }
 
 void TestRuns::finish_comparison() {
