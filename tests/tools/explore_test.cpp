@@ -3,8 +3,8 @@
 
 #include "tests/support/scale.hpp"
 #include "tests/tools/support.hpp"
-#include "tools/whitewater/campaign/saved/campaign_folder.hpp"
-#include "tools/whitewater/campaign/saved/records.hpp"
+#include "tools/whitewater/campaign/files/campaign_folder.hpp"
+#include "tools/whitewater/campaign/files/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 

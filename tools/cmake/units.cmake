@@ -22,7 +22,7 @@ function(whitewater_group_of path group)
   elseif(path MATCHES "^tools/whitewater/recordings/")
     set(name tools_recordings)
   elseif(path MATCHES "^tools/whitewater/(commands|glossary|adapters/libraries|project|report)/"
-      OR path MATCHES "^tools/whitewater/campaign/(base/|failure/|page/|summary)")
+      OR path MATCHES "^tools/whitewater/campaign/(plan/versions|replay|save|summarize)/")
     set(name tools_commands)
   else()
     # These folders are groups of their own. Any other source belongs to its top folder.

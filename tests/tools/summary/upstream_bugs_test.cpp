@@ -1,5 +1,5 @@
 // A failure resembles a known bug of its library only if both need the same things.
-#include "tools/whitewater/campaign/failure/upstream_bugs.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 
 #include <gtest/gtest.h>
 

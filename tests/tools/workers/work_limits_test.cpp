@@ -1,6 +1,6 @@
 // Tests the limits at which shrinking ends, and that the report names them.
 #include "tests/tools/guests/support.hpp"
-#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 
 namespace whitewater::tools::work_limits_test {

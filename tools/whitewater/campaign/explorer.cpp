@@ -6,7 +6,7 @@
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/adapters/guest/guest.hpp"
 #include "tools/whitewater/adapters/libraries/coverage.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/support/files.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
 
 namespace whitewater::tools {
 

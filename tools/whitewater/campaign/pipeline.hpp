@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "tools/whitewater/campaign/classify/worker_variants.hpp"
-#include "tools/whitewater/campaign/failure/causes.hpp"
 #include "tools/whitewater/campaign/save/failure_store.hpp"
+#include "tools/whitewater/campaign/summarize/causes.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "tools/whitewater/campaign/seeds.hpp"
+#include "tools/whitewater/campaign/plan/seeds.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 
 namespace whitewater::tools {

@@ -1,7 +1,7 @@
 // Keeps the folder of a search up to date with its runs.
 #include "tools/whitewater/campaign/search.hpp"
 
-#include "tools/whitewater/campaign/engine.hpp"
+#include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

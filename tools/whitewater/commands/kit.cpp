@@ -7,7 +7,7 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/project.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
-#include "tools/whitewater/campaign/saved/json_input.hpp"
+#include "tools/whitewater/campaign/files/json_input.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -1,16 +1,16 @@
 // whitewater replay: repeats a failure or a seed with today's code, and says whether it still
 // fails.
-#include "tools/whitewater/campaign/failure/replay.hpp"
+#include "tools/whitewater/campaign/replay/replay.hpp"
 
 #include <filesystem>
 
 #include "scenarios/language/quantity.hpp"
-#include "tools/whitewater/campaign/base/base.hpp"
-#include "tools/whitewater/campaign/failure/whose_failure.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
-#include "tools/whitewater/campaign/runs.hpp"
-#include "tools/whitewater/campaign/summary.hpp"
-#include "tools/whitewater/campaign/upgrade/old_version.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/plan/versions/base.hpp"
+#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/campaign/replay/whose_failure.hpp"
+#include "tools/whitewater/campaign/runs/runs.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -1,5 +1,5 @@
 // whitewater run: runs scenarios and checks the results.
-#include "tools/whitewater/campaign/failure/to_shrink.hpp"
+#include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/project_raft.hpp"

@@ -6,7 +6,7 @@
 #include "tools/whitewater/project/baseline.hpp"
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/saved/json_input.hpp"
+#include "tools/whitewater/campaign/files/json_input.hpp"
 
 namespace whitewater::tools {
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "scenarios/failure/cause/rate.hpp"
-#include "tools/whitewater/campaign/runs.hpp"
+#include "tools/whitewater/campaign/runs/runs.hpp"
 
 namespace whitewater::tools {
 

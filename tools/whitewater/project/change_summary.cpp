@@ -7,7 +7,7 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {

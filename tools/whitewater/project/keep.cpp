@@ -8,8 +8,8 @@
 
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/saved/json_input.hpp"
-#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
+#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "tools/whitewater/campaign/files/saved_verdict.hpp"
 #include "tools/whitewater/project/portable_files.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -1,7 +1,7 @@
 // Puts the status of each kept failure into words.
 #include "tools/whitewater/project/kept_entries.hpp"
 
-#include "tools/whitewater/campaign/failure/causes.hpp"
+#include "tools/whitewater/campaign/summarize/causes.hpp"
 
 namespace whitewater::tools {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "scenarios/failure/triage/known_causes.hpp"
-#include "tools/whitewater/campaign/plan.hpp"
+#include "tools/whitewater/campaign/plan/plan.hpp"
 #include "tools/whitewater/report/digest.hpp"
 
 namespace whitewater::tools {

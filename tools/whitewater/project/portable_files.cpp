@@ -5,8 +5,8 @@
 
 #include "scenarios/failure/cause/cause.hpp"
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/campaign/saved/json_input.hpp"
-#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
+#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "tools/whitewater/campaign/files/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

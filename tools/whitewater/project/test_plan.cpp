@@ -10,7 +10,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/programs/pipe.hpp"
 #include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/campaign/upgrade/old_version.hpp"
+#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/base/base.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/campaign/plan/versions/base.hpp"
 #include "tools/whitewater/project/baseline.hpp"
 
 namespace whitewater::tools {

@@ -8,7 +8,7 @@
 
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/project/change_summary.hpp"
 #include "tools/whitewater/project/kept_entries.hpp"
 #include "tools/whitewater/project/reach/unreached.hpp"

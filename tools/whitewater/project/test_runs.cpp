@@ -3,8 +3,8 @@
 
 #include <filesystem>
 
-#include "tools/whitewater/campaign/engine.hpp"
-#include "tools/whitewater/campaign/reproduction.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/project/keep.hpp"

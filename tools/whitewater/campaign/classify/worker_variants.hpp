@@ -6,7 +6,7 @@
 #include <set>
 
 #include "scenarios/failure/triage/variants.hpp"
-#include "tools/whitewater/campaign/base/trials.hpp"
+#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

@@ -2,7 +2,7 @@
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 
 #include "scenarios/search/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"

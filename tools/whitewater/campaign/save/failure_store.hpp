@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "scenarios/failure/triage/failure_classifier.hpp"
-#include "tools/whitewater/campaign/page/page_file.hpp"
 #include "tools/whitewater/campaign/save/folder_names.hpp"
-#include "tools/whitewater/campaign/summary.hpp"
+#include "tools/whitewater/campaign/summarize/page/page_file.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

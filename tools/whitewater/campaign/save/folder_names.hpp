@@ -5,8 +5,8 @@
 #include <set>
 #include <string>
 
-#include "tools/whitewater/campaign/saved/saved_verdict.hpp"
-#include "tools/whitewater/campaign/stages/run_source.hpp"
+#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "tools/whitewater/campaign/runs/run_source.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <cstdio>
 
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/campaign/base/project_copy.hpp"
+#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/shell.hpp"
 #include "tools/whitewater/support/text_lines.hpp"

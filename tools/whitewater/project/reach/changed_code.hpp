@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "tools/whitewater/adapters/libraries/coverage.hpp"
-#include "tools/whitewater/campaign/base/base_files.hpp"
+#include "tools/whitewater/campaign/plan/versions/base_files.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "tools/whitewater/campaign/base/project_copy.hpp"
+#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
 #include "tools/whitewater/project/reach/changed_code.hpp"
 #include "tools/whitewater/project/test_plan.hpp"
 

@@ -1,0 +1,163 @@
+// Reads and extends the files of a campaign.
+#include "tools/whitewater/campaign/files/campaign_folder.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+#include "tools/whitewater/campaign/files/records.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/file_calls.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+namespace fs = std::filesystem;
+
+void ShardProgress::add(const RunRecord& record, const Plan& plan) {
+    ++runs;
+    elapsed = record.elapsed.value_or(elapsed);
+    if (record.has_failed() && !plan.is_planned_failure(record.run)) has_failed = true;
+    if (record.ended_search_early) has_failed = true;
+}
+
+bool ShardProgress::is_complete(const Plan& plan) const {
+    return runs == plan.size() || (plan.lasting && elapsed >= *plan.lasting) ||
+           (plan.ends_at_failure && has_failed);
+}
+
+CampaignFolder::~CampaignFolder() {
+    if (log_ >= 0) ::fsync(log_);
+    for (const int descriptor : {log_, lock_})
+        if (descriptor >= 0) ::close(descriptor);
+}
+
+std::string CampaignFolder::create_numbered() {
+    for (int number = 1;; ++number) {
+        std::string path = fmt::format("whitewater-out/{}", number);
+        std::error_code problem;  // lock() will report it
+        if (fs::create_directories(path, problem) || problem) return path;
+    }
+}
+
+std::string CampaignFolder::file(const char* name) const {
+    return fs::path(path_) / name;
+}
+
+std::string CampaignFolder::counters_folder() const {
+    return fs::absolute(file("counters"));
+}
+
+Words CampaignFolder::own_files() const {
+    return {file(plan_name_), file(log_name_), file(times_name), report_file(), coverage_file()};
+}
+
+bool CampaignFolder::has(const char* name) const {
+    std::error_code none;
+    return fs::exists(file(name), none);
+}
+
+Result<Plan> CampaignFolder::read_plan() const {
+    if (!has_plan())
+        return about(path_, fmt::format("this is not a search folder: it has no {}", plan_name_));
+    return plan_in_file(file(plan_name_));
+}
+
+std::vector<Diagnostic> CampaignFolder::complete(Plan& plan) const {
+    const Result<Plan> read = read_plan();
+    if (!read) return read.errors();
+    const Plan& saved = read.value();
+    if (plan.scenarios.empty()) {
+        plan.scenarios = saved.scenarios;
+        plan.left_out = saved.left_out;
+        plan.is_swarm = saved.is_swarm;
+    }
+    if (plan.options == VerdictOptions()) plan.options = saved.options;
+    if (plan.shard == Shard()) plan.shard = saved.shard;
+    if (!plan.seeds) plan.seeds = saved.seeds;
+    if (!plan.lasting) plan.lasting = saved.lasting;
+    plan.has_planned_failure |= saved.has_planned_failure;
+    plan.ends_at_failure |= saved.ends_at_failure;
+    if (plan.raft.empty() && !saved.raft.empty()) return {unnamed_raft_error(path_, saved.raft)};
+    const std::string other = plan.shard == saved.shard ? difference(plan, saved) : "another shard";
+    if (other.empty()) return {};
+    return {about(path_, fmt::format("this search has {}; start a new one", other))};
+}
+
+std::vector<Diagnostic> CampaignFolder::add_times_to(std::vector<Duration>& times) const {
+    return has(times_name) ? add_times(file(times_name), times) : std::vector<Diagnostic>();
+}
+
+void CampaignFolder::write_times(const std::vector<Duration>& times) const {
+    write_file(file(times_name), to_json(times));
+}
+
+Result<ShardProgress> CampaignFolder::read_results(
+    const Plan& plan, const std::function<void(const RunRecord&)>& next) {
+    ShardProgress progress;
+    Place place{file(log_name_), 1, 1};
+    std::ifstream log(place.file, std::ios::binary);
+    if (!log && errno == ENOENT) return progress;
+    if (!has_plan()) return about(place.file, "this file is in the way; name another folder");
+    log_size_ = 0;
+    for (std::string line; std::getline(log, line) && !log.eof(); ++place.line) {
+        const Result<RunRecord> record = parse_record(line, place);
+        if (!record) return record.errors();
+        if (progress.runs == plan.size() || record.value().run != plan.at(progress.runs))
+            return Diagnostic{place, "the file is corrupt: this is not the next run of the plan",
+                              ""};
+        progress.add(record.value(), plan);
+        log_size_ += line.size() + 1;
+        next(record.value());
+    }
+    if (!log.eof()) return about(place.file, fmt::format("cannot read: {}", std::strerror(errno)));
+    return progress;
+}
+
+// Workers don't inherit this kind of lock, so it ends with the main process.
+std::optional<Diagnostic> CampaignFolder::lock() {
+    std::error_code problem;
+    fs::create_directories(path_, problem);
+    if (problem) return about(path_, "cannot create this folder: " + problem.message());
+    lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+    if (lock_ < 0) return about(path_, fmt::format("cannot write: {}", std::strerror(errno)));
+    // Some network file systems have no locks. That must not stop a campaign.
+    if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
+        return about(path_, "another search is running in this folder");
+    return std::nullopt;
+}
+
+void CampaignFolder::forget(const char* name) const {
+    std::error_code may_be_missing;
+    fs::remove(file(name), may_be_missing);
+}
+
+bool CampaignFolder::begin(const Plan& plan) {
+    if (!write_file(file(plan_name_), to_json(plan))) return false;
+    log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
+    if (log_ >= 0 && ::ftruncate(log_, static_cast<off_t>(log_size_)) == 0) return true;
+    return report_unwritten_log();
+}
+
+bool CampaignFolder::append(const RunRecord& record) {
+    const std::string line = to_json(record);
+    for (std::string_view rest = line; !rest.empty();) {
+        const ssize_t written = file_calls().write(log_, rest.data(), rest.size());
+        if (written < 0 && errno == EINTR) continue;
+        if (written <= 0) return report_unwritten_log();
+        rest.remove_prefix(static_cast<std::size_t>(written));
+    }
+    return true;
+}
+
+bool CampaignFolder::report_unwritten_log() const {
+    const char* reason = std::strerror(errno);
+    print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
+    return false;
+}
+
+}  // namespace whitewater::tools

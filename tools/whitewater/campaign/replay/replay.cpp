@@ -1,0 +1,275 @@
+// Compares a run with the saved one, and looks for the failure in similar runs.
+#include "tools/whitewater/campaign/replay/replay.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/report.hpp"
+#include "sim/base/printable.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/replay/whose_failure.hpp"
+#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Verdict;
+
+namespace {
+
+// The seeds to try before a failure counts as gone. A change of the code may only have moved it to
+// another seed.
+constexpr std::uint64_t other_seeds_to_try = 500;
+// A failure that wasn't shrunk has long runs. So the search for it also ends once it has made this
+// many runs, and they have had this many events.
+constexpr std::uint64_t enough_long_runs = 100;
+constexpr std::uint64_t enough_events = 2'000'000;
+
+// The ID of a run that differs from the one in which a test's property has failed.
+constexpr const char* undecided_property = "property.undecided";
+
+class Replay {
+  public:
+    Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft)
+        : failure_(found), shrunk_(shrunk), options_(options), raft_(raft) {}
+
+    // Repeats the failure, prints how far the run has drifted from the saved one and how it ends,
+    // and returns the exit code. It ends with a summary of that one run, as `run` does.
+    int run() {
+        Scenario shown = options_.scenarios.front();
+        RunResult result;
+        const bool is_shrunk = !failure_.saved.of_property && choose_run(shown, result);
+        if (failure_.saved.of_property) result = result_for_property(shown);
+        if (!is_interrupted()) {
+            // `shown` may be a similar run with another seed. The saved trace belongs to the
+            // original scenario, so the drift is measured with that one.
+            const auto errors = is_shrunk ? print_drift(shrunk_, shown)
+                                          : print_drift(failure_, options_.scenarios.front());
+            if (!errors.empty()) return report_errors(errors);
+            print_wrapped(remark_);
+        }
+        const Plan plan = plan_of(options_, {shown});
+        Summary summary(plan);
+        if (is_interrupted()) {
+            summary.note_early_end(Verdict::interrupted, "replay it again");
+        } else {
+            const Seeds seed{result.seed, result.seed};
+            std::string command = failure_.is_trace
+                                      ? command_to_replay(options_, failure_.trace_file)
+                                      : command_to_run(options_, shown.source.file, seed);
+            if (failure_.saved.of_property) command = printable(failure_.saved.test_command);
+            show(shown, result, command);
+            RunRecord record = record_of({result.seed}, {result});
+            if (record.has_failed())
+                record.failures = {
+                    {.run = record.run, .finding = result.findings[0], .command = command}};
+            summary.add(record);
+        }
+        Digest digest = summary.digest_after_runs();
+        digest.next = next_command_;
+        print_digest(digest, options_);
+        return summary.finish("");
+    }
+
+  private:
+    // Sets `shown`, which starts as the original scenario, and `result` to the run to print.
+    // Returns true if that is the shrunk run. That one is easier to read, so it is preferred,
+    // unless it disagrees with the original about whether the failure is still there.
+    bool choose_run(Scenario& shown, RunResult& result) {
+        const Scenario& shrunk = options_.scenarios.back();
+        std::optional<RunResult> shrunk_result;
+        // Without a shrunk run, `shrunk_` stands for the original, too.
+        if (shrunk_.trace_file != failure_.trace_file)
+            shrunk_result = result_in_new_process(shrunk, options_);
+        // If the failure is a step such as `expect`, the original run decides. Shrinking has
+        // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
+        const bool is_of_step = failure_.saved.is_of_step;
+        if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
+            result = result_in_new_process(shown, options_);
+            if (was_interrupted(result)) return false;
+            // A change of the code may only have moved the failure to another seed.
+            const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
+            if (seems_gone && !is_of_step && options_.scenarios.size() > 1)
+                try_other_scenarios(shown, result);
+            if (!shrunk_result) return false;
+            // The shrunk run may stand in only if both runs have the saved failure, or both pass.
+            if (has_saved_failure(result)) {
+                if (!has_saved_failure(*shrunk_result)) {
+                    remark_ =
+                        "the shrunk run no longer fails in this way, but a variant of it does\n";
+                    return false;
+                }
+            } else if (result.verdict != Verdict::passed ||
+                       shrunk_result->verdict != Verdict::passed) {
+                return false;
+            }
+        }
+        shown = shrunk;
+        result = *shrunk_result;
+        return true;
+    }
+
+    // We lack the test's code. But a run with the same fingerprint shows that code the same things.
+    RunResult result_for_property(const Scenario& scenario) {
+        RunResult result = result_in_new_process(scenario, options_);
+        if (was_interrupted(result)) return result;
+        if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
+            remark_ = "this run is identical to the one in which the test's property failed\n";
+            result.findings = {*failure_.saved.of_property};
+        } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
+            result.findings = {scenarios::make_finding(
+                Verdict::undecided, undecided_property,
+                "the run has changed, so only its test can tell whether the property holds")};
+        }
+        result.verdict = result.findings.front().verdict;
+        return result;
+    }
+
+    bool has_saved_failure(const RunResult& result) const {
+        return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
+    }
+
+    // Returns true if the saved failure would no longer fail a run, because it is now marked as
+    // known, tolerated, or only advice. Then other seeds would pass whether or not the bug is gone.
+    bool is_excused(const RunResult& result) const {
+        const auto is_saved = [this](const scenarios::Finding& finding) {
+            return finding.id == failure_.saved.id || finding.signature == failure_.saved.id;
+        };
+        for (const scenarios::ExcusedFinding& excused : result.excused)
+            if (is_saved(excused.finding)) return true;
+        // A correct Raft may get advice with the same ID elsewhere in a long run.
+        const sim::Seq event = failure_.saved.event;
+        for (const scenarios::Finding& advice : result.advice)
+            if (is_saved(advice) && (event == 0 || advice.event == event)) return true;
+        // --known may cover the failure although this run doesn't have it. So try a made-up result
+        // that has only this failure.
+        RunResult saved;
+        saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
+        ignore_known(saved, options_.known);
+        return !saved.known.empty();
+    }
+
+    // Prints how many decisions of the saved trace, up to its failure, today's run still has.
+    std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario) {
+        if (saved.trace_file.empty()) return {};
+        const Result<sim::Trace> recorded = load_trace(saved.trace_file);
+        if (!recorded) return recorded.errors();
+        const sim::Seq event = saved.saved.event;
+        const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
+        print_wrapped(matched_decisions_text(recorded.value(), last, executor_.record(scenario)));
+        return {};
+    }
+
+    // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
+    // the failure, it replaces `shown` and `result`.
+    void try_other_scenarios(Scenario& shown, RunResult& result) {
+        std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
+        for (std::uint64_t seed = 1; seed <= other_seeds_to_try; ++seed)
+            forms.emplace_back(options_.scenarios.back()).setup.seed = seed;
+        std::size_t tried = 0;
+        std::uint64_t events = 0;
+        const auto is_gone = [&] {
+            return tried == forms.size() || (tried >= enough_long_runs && events >= enough_events);
+        };
+        // The results arrive in the order of `forms`, so `tried` is the index of the current one.
+        // Returning false ends the search.
+        executor_.run(forms, {}, [&](const RunResult& other) {
+            if (!has_saved_failure(other)) {
+                ++tried;
+                events += other.figures.records;
+                return !is_gone();
+            }
+            shown = forms[tried];
+            result = other;
+            result.raft = options_.raft();
+            return false;
+        });
+        if (has_saved_failure(result))
+            remark_ = "the original run no longer fails in this way, but a similar one does\n";
+        else if (is_gone() && raft_ == ReplayedRaft::other)  // its timing may only hide the failure
+            remark_ = printable_lines(
+                verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
+        else if (is_gone())
+            remark_ = fmt::format(
+                "the failure is gone, and {} similar runs don't reproduce it either\n", tried);
+    }
+
+    // Prints the result of the chosen run, says if it is another failure than the saved one, and
+    // writes the files that the options ask for. `command` repeats the run.
+    void show(const Scenario& scenario, const RunResult& result, const std::string& command) {
+        const bool has_failed = result.verdict != Verdict::passed && !is_inconclusive(result);
+        // RunFiles finds a scenario by its index, so make the chosen one number 0.
+        RunCommandOptions single_run = options_;
+        single_run.scenarios = {scenario};
+        RunFiles files(single_run);
+        // Only the saved trace has the test's finding.
+        if (failure_.saved.of_property && has_saved_failure(result))
+            if (Result<Bytes> trace = read_file(failure_.trace_file))
+                files.keep({result.seed, 0}, std::move(trace.value()));
+        RunResult printed = options_.verbose ? result : without_verbose_details(result);
+        // A folder in format 1 names its failure by a signature, and scripts look for that in the
+        // output. So print it even without --verbose.
+        if (has_failed && result.findings.front().signature == failure_.saved.id)
+            printed.findings.front().signature = failure_.saved.id;
+        if (has_failed)
+            files.print_failure(0, printed, command);
+        else
+            print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
+        const bool is_another = has_failed && !has_saved_failure(result) &&
+                                result.findings.front().id != undecided_property;
+        if (is_another && !failure_.saved.id.empty())
+            print_out("the saved failure was another one: {}\n", failure_.saved.id);
+        if (has_failed && options_.verbose && !options_.explain && !failure_.saved.of_property)
+            next_command_ = advice_to_explain;
+        if (options_.explain && files.binary({result.seed, 0}).empty())
+            return print_err("the first event ended the process: nothing to show\n");
+        // print_failure() has already explained a failed run.
+        if (!has_failed) files.explain({result.seed, 0});
+        flush_output();  // before the next messages on standard error
+        if (files.are_wanted()) files.write(0, result, command, RunFiles::Rank::the_only_one);
+    }
+
+    const FailureFile& failure_;
+    const FailureFile& shrunk_;
+    const RunCommandOptions& options_;
+    ReplayedRaft raft_;
+    std::string remark_;  // says whether other scenarios or seeds still fail
+    PoolExecutor executor_{options_, [] {}};
+    std::string next_command_;  // the command to suggest after a failure
+};
+
+}  // namespace
+
+std::vector<Diagnostic> add_other_scenarios(const FailureFolder& folder,
+                                            const std::vector<std::string>& setup,
+                                            std::vector<Scenario>& forms) {
+    for (const char* name : {failure_files::plain, failure_files::shrunk}) {
+        if (!folder.has(name)) continue;
+        Result<FailureFile> form = read_failure(folder.file(name), setup, std::nullopt);
+        if (!form) return form.errors();
+        forms.push_back(std::move(form.value().scenario));
+    }
+    // A replay tries the last scenario with other seeds. If the folder has only the original, as
+    // after --no-shrink, list that one twice.
+    if (forms.size() == 1) forms.push_back(forms.front());
+    return {};
+}
+
+int replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+           ReplayedRaft raft) {
+    return Replay(found, shrunk, options, raft).run();
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,257 @@
+// Reads traces and scenarios, and tries their seeds.
+#include "tools/whitewater/campaign/replay/to_shrink.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/language/hints/hints.hpp"
+#include "scenarios/language/lint/warnings.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/runner/overrides.hpp"
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
+#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
+#include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Verdict;
+
+namespace {
+
+// The number of seeds that are tried at a time.
+constexpr std::uint64_t seeds_at_once = 64;
+
+// A trace holds its scenario and its seed.
+Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
+                                    const std::optional<Seeds>& seeds) {
+    const Result<sim::Trace> trace = sim::read_trace(bytes, file);
+    if (!trace) return trace.errors();
+    if (seeds) return about("--seed", "a trace has its own seed; name the scenario file instead");
+    Result<Scenario> scenario =
+        scenarios::parse(trace.value().scenario, trace.value().scenario_file);
+    if (!scenario) return scenario.errors();
+    const std::uint64_t seed = trace.value().seed;
+    const std::vector<std::string>& known = trace.value().known;
+    FailureFile failure{std::move(scenario.value()), {seed, seed}, {}, file};
+    failure.is_trace = true;
+    failure.scenario.setup.seed = seed;
+    failure.saved.saved_by = trace.value().version;
+    failure.saved.raft = trace.value().raft;
+    failure.saved.terms.add(trace.value().raft_flags);
+    failure.saved.options.known = {known.begin(), known.end()};
+    failure.saved.options.fail_on = raft::gravity_named(trace.value().fail_on);
+    return failure;
+}
+
+Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& setup,
+                                     const std::optional<Seeds>& seeds) {
+    if (const std::string lacking = folder.lack(); !lacking.empty())
+        return about(folder.path(), lacking);
+    if (!folder.has(failure_files::verdict))
+        return about(folder.path(),
+                     "this is not a failure folder; a search saves those in failures/");
+    const Result<SavedVerdict> saved = read_verdict(folder);
+    if (!saved) return saved.errors();
+    Result<FailureFile> failure = read_failure(folder.file(failure_files::scenario), setup, seeds);
+    if (!failure) return failure;
+    failure.value().saved = saved.value();
+    failure.value().folder = folder.path();
+    if (folder.has(failure_files::trace))
+        failure.value().trace_file = folder.file(failure_files::trace);
+    return failure;
+}
+
+// Returns the saved Raft with the version or checkout that the command line asks for, if any. That
+// may be one with a fix.
+SavedRaft with_requested_version(SavedRaft saved, const BuildRequest& request) {
+    if (request.version.empty() && request.checkout.empty()) return saved;
+    std::erase(saved.needs, saved.source.checkout);
+    saved.source.version = request.version;
+    saved.source.checkout = request.checkout;
+    return saved;
+}
+
+// Opens the Raft that a failure's folder names. It first prints what it will load or run, because
+// the folder may come from a stranger.
+Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Parsed& parsed,
+                                               Guest::Terms terms) {
+    SavedRaft saved = with_requested_version(file.saved.source, build_request_of(parsed));
+    scenarios::RaftSource& source = saved.source;
+    if (source.is_empty()) {
+        Diagnostic error =
+            unnamed_raft_error(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
+        if (!file.saved.test_command.empty())
+            error.message += ", or run " + file.saved.test_command;
+        return error;
+    }
+    const Result<std::string> directory = directory_of(saved, file.folder);
+    if (!directory) return directory.errors();
+    for (std::string* path : {&source.file, &source.checkout}) {
+        const bool is_needed = std::count(saved.needs.begin(), saved.needs.end(), *path) > 0;
+        if (is_needed && directory.value() != ".")
+            *path = (std::filesystem::path(directory.value()) / *path).lexically_normal();
+    }
+    if (names_library(source.file)) {
+        source.upgrade_from.clear();  // it gets a line of its own
+        print_err("using the folder's Raft: {}\n", raft_words(source));
+        return Guest::build(source.file, {source.version, source.checkout}, terms);
+    }
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
+    if (source.file.empty()) {
+        print_err("running the folder's Raft in {}: {}\n", shell_word(directory.value()),
+                  source.command);
+        return Guest::start(source.command, terms, directory.value());
+    }
+    print_err("loading the folder's Raft: {}\n", source.file);
+    return Guest::open(source.file, terms);
+}
+
+// Puts the old version that the folder names beside the Raft, unless the command line names one.
+std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
+                                              SimulationOptions& options) {
+    const std::string& name = file.saved.source.source.upgrade_from;
+    if (name.empty() || !mixes_versions(file.scenario)) return {};
+    const Result<std::string> found = directory_of(file.saved.source, file.folder);
+    const std::filesystem::path directory = found ? found.value() : ".";
+    if (options.upgrade_from.empty()) {
+        // A folder may come from a stranger. A user who names the Raft expects no other program to
+        // run.
+        std::error_code ignored;
+        const bool is_path = std::filesystem::exists(directory / name, ignored);
+        if (is_path && names_raft(parsed))
+            return {
+                about(file.folder,
+                      fmt::format("this upgrades from {}; name that with --upgrade-from", name))};
+        options.upgrade_from = is_path ? (directory / name).lexically_normal().string() : name;
+        print_err("using the folder's old version: {}\n", options.upgrade_from);
+    }
+    if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
+    return add_old_version(options, directory);
+}
+
+// Returns whether the run shows a failure that can be shrunk.
+bool has_failed(const Scenario& scenario, const RunResult& result) {
+    if (scenario.setup.must) return judge_must(scenario, result) == scenarios::MustResult::expected;
+    return result.verdict != Verdict::passed && result.verdict != Verdict::vacuous &&
+           result.verdict != Verdict::undecided;
+}
+
+}  // namespace
+
+Result<FailureFile> read_failure(const std::string& word, const Words& setup,
+                                 const std::optional<Seeds>& seeds) {
+    if (std::error_code none; std::filesystem::is_directory(word, none))
+        return read_from_folder(FailureFolder(word), setup, seeds);
+    const Result<std::vector<ScenarioFile>> files = find_scenarios({word});
+    if (!files) return files.errors();
+    if (files.value().size() != 1) return about(word, "name one scenario at a time");
+    const ScenarioFile& file = files.value().front();
+    const Result<Bytes> bytes = read_input(file.path);
+    if (!bytes) return bytes.errors();
+    const bool is_trace = sim::is_binary_trace(bytes.value()) ||
+                          sim::is_text_trace(bytes.value()) ||
+                          as_text(bytes.value()).starts_with(R"({"format":)");
+    Result<FailureFile> failure = FailureFile{};
+    if (is_trace) {
+        failure = read_from_trace(bytes.value(), file.name, seeds);
+    } else if (Result<Scenario> parsed =
+                   scenarios::parse_with_hints(as_text(bytes.value()), file.name)) {
+        for (const Diagnostic& warning : warnings_about(parsed.value()))
+            if (!FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete())
+                print_diagnostic(warning);
+        failure.value().scenario = std::move(parsed.value());
+    } else {
+        return parsed.errors();
+    }
+    if (!failure) return failure;
+    Scenario& scenario = failure.value().scenario;
+    scenario.source.is_of_failure =
+        is_trace || FailureFolder(std::filesystem::path(file.path).parent_path()).is_complete();
+    if (auto errors = override_setup(scenario, setup); !errors.empty()) return errors;
+    if (auto missing = missing_features(scenario); !missing.empty()) return missing;
+    if (!is_trace) failure.value().seeds = seeds.value_or(own_seeds(scenario));
+    return failure;
+}
+
+Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
+    const FailureFolder folder(found.folder);
+    if (found.folder.empty() || !folder.has(failure_files::shrunk) ||
+        !folder.has(failure_files::shrunk_trace))
+        return found;
+    Result<FailureFile> shrunk =
+        read_failure(folder.file(failure_files::shrunk), setup, std::nullopt);
+    if (!shrunk) return shrunk;
+    shrunk.value().saved = found.saved;
+    shrunk.value().saved.event = 0;
+    shrunk.value().folder = found.folder;
+    shrunk.value().trace_file = folder.file(failure_files::shrunk_trace);
+    return shrunk;
+}
+
+std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
+                                        SimulationOptions& options) {
+    options.terms.add(file.saved.terms.flags());
+    options.failure_saved_by = file.saved.saved_by;
+    if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
+    if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {
+        Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);
+        if (!guest) return guest.errors().front();
+        options.guest = std::move(guest.value());
+    }
+    if (const auto errors = add_saved_old_version(file, parsed, options); !errors.empty())
+        return errors.front();
+    // Ignore the project's known failures. If this one is among them, the run would pass, and the
+    // failure would seem to be gone.
+    if (file.is_trace || !file.folder.empty()) options.known = known_option_values(parsed);
+    const VerdictOptions& saved = file.saved.options;
+    options.known.insert(saved.known.begin(), saved.known.end());
+    options.strict |= saved.strict;
+    options.fail_idle |= saved.fail_idle;
+    if (!options.fail_on) options.fail_on = saved.fail_on;
+    if (!options.max_events) options.max_events = saved.max_events;
+    return options.add_settings(saved.settings);
+}
+
+std::optional<Scenario> first_failure(const FailureFile& file, scenarios::Executor& executor) {
+    std::optional<Scenario> found;
+    std::optional<RunResult> last;
+    for (std::uint64_t first = file.seeds.first; !found; first += seeds_at_once) {
+        const std::uint64_t count = std::min(file.seeds.last - first, seeds_at_once - 1) + 1;
+        std::vector<Scenario> runs(count, file.scenario);
+        for (std::uint64_t i = 0; i < count; ++i) runs[i].setup.seed = first + i;
+        std::size_t i = 0;
+        executor.run(runs, {}, [&](const RunResult& result) {
+            last = result;
+            if (has_failed(file.scenario, result)) found = runs[i];
+            ++i;
+            return !found;
+        });
+        if (file.seeds.last - first < seeds_at_once || executor.is_interrupted()) break;
+    }
+    if (found || executor.is_interrupted()) return found;
+    const std::string& name = file.scenario.source.file;
+    if (file.seeds.first != file.seeds.last)
+        print_err("{}: no run of {} fails, so there is nothing to shrink\n", name,
+                  tools::to_text(file.seeds));
+    else if (last && last->verdict != Verdict::passed)
+        print_err("{}: {} is {}, which can't be shrunk: {}\n", name, tools::to_text(file.seeds),
+                  name_of(last->verdict), last->findings.front().sentence);
+    else if (last && !last->advice.empty())
+        print_err("{}: {} passes; to shrink its advice {}, add --fail-on advice\n", name,
+                  tools::to_text(file.seeds), last->advice.front().id);
+    else
+        print_err("{}: {} passes, so there is nothing to shrink\n", name,
+                  tools::to_text(file.seeds));
+    return std::nullopt;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,132 @@
+// Compares two versions of a Raft for a single saved failure.
+#include "tools/whitewater/campaign/replay/whose_failure.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "scenarios/failure/triage/comparison.hpp"
+#include "tools/whitewater/campaign/classify/trials.hpp"
+#include "tools/whitewater/campaign/plan/versions/base.hpp"
+#include "tools/whitewater/campaign/save/first_difference.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/support/progress.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::Project;
+using scenarios::Scenario;
+using scenarios::Suspect;
+
+namespace {
+
+// Finds out whether `options.base`, the version to compare with, has the failure, too. It may use
+// `budgets` times the events that `test` has for all its comparisons.
+Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
+                        const SimulationOptions& options, std::uint64_t budgets) {
+    const scenarios::RunResult result = result_in_new_process(original, options);
+    // Compare by the symptom, the ID with which the failure began, if the folder has saved one.
+    Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
+                    .events = result.figures.records};
+    const scenarios::Finding* const found = match_in(result, suspect.id);
+    if (found != nullptr) {
+        suspect.event = found->event;
+        suspect.time = found->at;
+    }
+    // If the original run no longer has the failure, it was probably fixed. Then many seeds would
+    // show nothing, so use only a small budget.
+    const std::uint64_t events = events_to_compare(*options.guest);
+    const std::uint64_t budget = found == nullptr ? events / 16 : budgets * events;
+    ProgressLine line;
+    const auto original_of = [&](const RunId&) { return OriginalRun{original, options}; };
+    // The comparison needs the trials, whose callback needs the comparison, so it is made last.
+    std::optional<scenarios::VersionComparison> comparison;
+    const auto show_progress = [&] {
+        const double done = std::min(1.0, fraction_of(comparison->events_spent(), budget));
+        line.show(fmt::format("comparing, {:.0f}%", 100 * done));
+    };
+    Trials change(options.guest, original_of, options, show_progress);
+    Trials base(options.base, original_of, options, show_progress);
+    comparison.emplace(change, base, budget);
+    comparison->add({&suspect});
+    comparison->decide_rest();
+    line.clear();
+    return suspect;
+}
+
+}  // namespace
+
+bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
+                   const SimulationOptions& options) {
+    const BuildRequest request = build_request_of(parsed);
+    const SavedVerdict& saved = failure.saved;
+    const bool is_chosen = names_raft(parsed) || (options.is_raft_of_project && options.guest);
+    if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
+    // A folder that a kit's unit test has written doesn't say where its Raft is, so assume the same
+    // one.
+    if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
+        return false;
+    return !is_raft_of(project_for_raft(saved.source.source), options.guest->source());
+}
+
+// Returns lines that say whether the Raft of `options` has the failure, too. It compares that Raft,
+// as the base, with the one that had the failure. A folder may come from a stranger, so its Raft is
+// opened only if it is a shipped library's release, or that of the project here.
+std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
+                                  const SimulationOptions& options) {
+    const scenarios::RaftSource& source = failure.saved.source.source;
+    std::optional<Project> project = source.is_empty() ? std::nullopt : project_of(source);
+    // names_library() rules out a shared object whose file name only begins with '@'.
+    if (source.file.starts_with('@') && source.checkout.empty() && names_library(source.file))
+        project = project_for_raft(source);
+    const std::string cannot_tell = "can't tell whether this Raft has the failure";
+    if (!project)
+        return cannot_tell +
+               ", because different timing may just hide it\n"
+               "  to compare it with the folder's Raft, name this one with --base\n";
+    Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
+    if (failed_raft) failed_raft = failed_raft.value()->upgraded_like(*options.guest);
+    if (!failed_raft)
+        return fmt::format("{}: {}\n", cannot_tell, failed_raft.errors().front().message);
+    // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.
+    SimulationOptions both = options;
+    both.base = std::exchange(both.guest, failed_raft.value());
+    const Suspect suspect = compare_failure(failure.saved, original, both, /*budgets=*/1);
+    // In the order of scenarios::Attribution.
+    const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
+                                              "this Raft has the failure, too"};
+    return fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
+                       evidence_for(suspect, "the folder's Raft", "this one"));
+}
+
+// Opens the version that `base` names, and prints whether it has the failure, too, with the
+// evidence. For a new failure, it adds the first call that the two versions answer differently.
+std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
+                                              const Scenario& original, SimulationOptions options) {
+    // `test` suggests this command if it couldn't tell whether a failure is new. It may have spent
+    // its whole budget of events on that failure, so this needs a larger one.
+    constexpr std::uint64_t budgets = 4;
+    const scenarios::RaftSource source =
+        options.guest ? options.guest->source() : scenarios::RaftSource();
+    const Project project = project_of(source).value_or(project_for_raft(source));
+    if (project.build)
+        print_err("note: only 'whitewater test' runs your build, so this uses its last result\n");
+    const Result<Base> opened = open_base(base, project, options);
+    if (!opened) return opened.errors();
+    options.base = opened.value().guest;
+    print_err("comparing with the base {}\n", opened.value().title);
+    const Suspect suspect = compare_failure(failure.saved, original, options, budgets);
+    // In the order of scenarios::Attribution.
+    constexpr std::array verdicts{"can't tell whether the base has the failure",
+                                  "the failure is new", "the failure is pre-existing"};
+    print_wrapped(printable_lines(
+        fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
+                    evidence_for(suspect))));
+    if (suspect.attribution != scenarios::Attribution::is_new) return {};
+    const scenarios::RunResult result = result_in_new_process(original, options);
+    if (const auto difference = first_difference_in(original, result, options))
+        print_lines("the first difference in the original run:\n" + difference->lines + "\n");
+    return {};
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,30 @@
+// Finds out whether another version of a Raft has a saved failure, too. One passing run doesn't
+// show that, because other timing may only move the failure to another seed.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "tools/whitewater/campaign/replay/to_shrink.hpp"
+
+namespace whitewater::tools {
+
+// Returns true if the options name another Raft than the one that had the failure. The same file or
+// checkout after an edit doesn't count as another.
+bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
+                   const SimulationOptions& options);
+
+// Compares the Raft of the options with that of the failure's folder, and returns the verdict as
+// lines. A folder may come from a stranger, so this opens its Raft only if that is a release, or
+// the one of the project here.
+std::string verdict_on_other_raft(const FailureFile& failure, const scenarios::Scenario& original,
+                                  const SimulationOptions& options);
+
+// Prints whether the failure is new, or whether the version that `base` names has it, too. For a
+// new one, it adds the first call in which the versions differ. Returns the errors from opening
+// that version.
+std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const FailureFile& failure,
+                                              const scenarios::Scenario& original,
+                                              SimulationOptions options);
+
+}  // namespace whitewater::tools

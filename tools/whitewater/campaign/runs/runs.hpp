@@ -1,0 +1,87 @@
+// Provides the runs of a campaign: the scenario of each, and what is kept of its result.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
+#include "tools/whitewater/campaign/plan/plan.hpp"
+#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+
+namespace whitewater::tools {
+
+// The result of one run, as a campaign counts it. A search logs it as one line of JSON.
+struct RunRecord {
+    RunId run;
+    // Only the verdict, the words of the first finding and of advice, warnings, notes on relaxed
+    // checks, and the figures that a Tally adds up are saved.
+    scenarios::RunResult result;
+    Words faults;  // the kinds of faults that took effect
+    scenarios::BudgetCounts counts;
+    bool ended_search_early =
+        false;  // --fail-fast ended the search here, for far too much wasted work
+    bool has_feature_sample = false;  // this run of our own Raft noted which features worked
+    std::optional<Duration> elapsed;  // real time so far; only set with --for
+    std::vector<scenarios::FailedRun> failures;
+    bool passes_if_ignored = false;  // the run passes once its failures are ignored
+    bool is_of_search = false;
+    std::optional<std::set<SituationId>> situations;  // with --coverage: those new in its search
+
+    // Keeps only the failures in `rest`, because the others are known or old. If none is left, the
+    // run passes if `passes_if_ignored`. If not, it neither passes nor fails, and `excused` names
+    // what ended it.
+    void keep_only_failures(std::vector<scenarios::FailedRun> rest, const std::string& excused);
+
+    // Returns true if the run counts as failed. In a search, a vacuous run doesn't: it is enough
+    // that other seeds of its scenario test something.
+    bool has_failed() const {
+        using scenarios::Verdict;
+        return result.verdict != Verdict::passed && !is_inconclusive(result) &&
+               (result.verdict != Verdict::vacuous || !is_of_search);
+    }
+};
+
+// Returns the record of a run outside a search, such as one of `whitewater run`.
+RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
+
+// Returns a task that also lets the guest save its coverage in the folder `counters`.
+WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
+                           const std::string& counters);
+
+class Runs {
+  public:
+    // Returns the runs that `plan` lists, or the mistakes in its scenarios and settings. Both
+    // arguments must outlive the result.
+    static Result<Runs> of(const Plan& plan, const SimulationOptions& options);
+
+    const Plan& plan() const { return plan_; }
+    const SimulationOptions& options() const { return options_; }
+    // Returns the scenario with the run's seed.
+    scenarios::Scenario scenario(const RunId& run) const;
+
+    // Returns the task for the workers. In place of a seed, it takes the run's number in the
+    // campaign.
+    WorkerTask task() const;
+    RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
+
+    scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
+    bool counts_situations = false;
+
+  private:
+    ScenarioAnswer attempt(const scenarios::Scenario& scenario,
+                           const scenarios::RunOptions& options,
+                           const Assignment& assignment) const;
+    Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
+    bool is_drawn(const RunId& run) const;
+    bool notes_features(std::uint64_t seed) const;
+
+    const Plan& plan_;
+    const SimulationOptions& options_;
+    std::vector<scenarios::Swarm>
+        swarms_;  // one per scenario; without --swarm, only `base` is used
+};
+
+}  // namespace whitewater::tools

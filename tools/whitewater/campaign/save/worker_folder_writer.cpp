@@ -1,0 +1,188 @@
+// Shrinks a failure, and searches for harm that it leads to, such as a lost write. Each gets a
+// limited number of runs.
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+#include "scenarios/failure/cause/failure_pattern.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/failure/saved_defaults.hpp"
+#include "scenarios/failure/words.hpp"
+#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Shrunk;
+
+namespace {
+
+constexpr std::chrono::minutes time_of_a_stage{3};
+
+// Returns the limits for each of three stages: shrinking a failure, searching for its harm, and
+// shrinking that. The runs and events take about 15 seconds on two cores. Only a much slower Raft
+// reaches the limit of time.
+WorkLimits limits_for(const SimulationOptions& options) {
+    WorkLimits limits{.runs = 50'000, .events = 200'000'000, .hangs = 6, .time = time_of_a_stage};
+    if (options.guest != nullptr && options.guest->is_program()) {
+        limits.runs = 10'000;
+        limits.events = 10'000'000;
+    }
+    return limits;
+}
+
+// Returns a function that shows `stage` with the time that it has used. A log has no live line, so
+// it gets a new one from time to time. Both arguments must outlive the function.
+std::function<void()> stage_reporter(const std::string& stage, ProgressLine& progress) {
+    static constexpr Duration interval = seconds(20);
+    return [&stage, &progress, watch = Stopwatch(), next = interval]() mutable {
+        const Duration used = watch.elapsed();
+        const std::string text = fmt::format("{} ({}s of at most {}s)", stage, used.us / 1'000'000,
+                                             std::chrono::seconds(time_of_a_stage).count());
+        progress.show(text);
+        if (used < next) return;
+        next = used + interval;
+        if (!ProgressLine::is_visible()) print_err("{}\n", text);
+    };
+}
+
+// Returns the options and the Raft to record in a folder. Of the values of --set, it keeps only
+// `inert=`, because the saved scenario already contains the others.
+scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
+    scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
+    std::erase_if(saved.settings,
+                  [](const std::string& setting) { return !setting.starts_with("inert="); });
+    if (options.guest == nullptr) return {saved};
+    scenarios::FailureOrigin origin{saved, options.raft(), options.guest->source(),
+                                    options.terms.flags()};
+    origin.defaults = defaults_of(&options.guest->raft());
+    origin.is_course_lab = scenarios::is_course_lab(options.guest->raft());
+    return origin;
+}
+
+// Inserts the first difference between two versions of the Raft into the steps of an explanation,
+// which are in the order of time.
+void add_first_difference(const FirstDifference& difference, std::vector<kv::Sentence>& steps) {
+    const auto later = std::find_if(steps.begin(), steps.end(), [&](const kv::Sentence& step) {
+        return !step.events.empty() && step.events.front() > difference.event;
+    });
+    steps.insert(later, {difference.sentence, {difference.event}});
+}
+
+}  // namespace
+
+WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress)
+    : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
+
+std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
+                                                 scenarios::Shrinker::Guard guard) {
+    std::string line = "shrinking";
+    PoolExecutor executor(options_, stage_reporter(line, progress_), limits_for(options_));
+    scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
+        line =
+            fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
+    });
+    shrinker.set_guard(std::move(guard));
+    return shrinker.shrink(scenario, scenarios::symptom_in);
+}
+
+void WorkerFolderWriter::add_unfinished(const FailureFolder& folder, const Shrunk& shrunk) {
+    const std::string file = folder.file(failure_files::partly_shrunk);
+    if (!write_file(file, text_of(shrunk))) return;
+    print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+}
+
+// Searches for a continuation of the run in which the broken rule does harm, such as a lost write,
+// and shrinks that. The rule is marked as known, so that runs go on past it. Returns true if the
+// answer was added to the folder, even if it is that no harm was found.
+bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const Scenario& found,
+                                             const Shrunk& shrunk) {
+    // The search starts from both scenarios: the shrunk one, and the longer one that was `found`.
+    scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
+    if (options_.guest)
+        question.missing = options_.guest->raft().as_in(found).unsupported_features();
+    SimulationOptions with_rule_known = options_;
+    with_rule_known.known.insert(question.word);
+    progress_.clear();
+    print_err(
+        "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
+        "  Ctrl-C stops here; 'test' and 'explore' skip both steps with --no-shrink\n",
+        time_of_a_stage.count());
+    std::string stage = "searching for harm";
+    PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_), limits_for(options_));
+    scenarios::HarmSearchResult answer = search_harm(question, searcher);
+    if (answer.harm) {
+        stage = "found harm; shrinking " + answer.harm->finding.id;
+        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, progress_),
+                              limits_for(options_));
+        answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
+    }
+    progress_.clear();
+    // An interrupted search must not be saved, or the folder would claim that there is no harm.
+    if (!options_.is_interrupted() && add(folder, shrunk, answer)) return true;
+    if (options_.is_interrupted())
+        print_err(
+            "the search for harm was interrupted after {}; to restart it, run\n"
+            "  whitewater shrink {}\n",
+            counted(answer.runs, "run"), scenarios::shell_word(folder.path()));
+    return false;
+}
+
+bool WorkerFolderWriter::write(const std::string& file, std::string_view content) {
+    // A report without its explanation would pass for a finished one, also with --resume.
+    return !is_cut_short_ && write_file(file, content);
+}
+
+std::optional<RunResult> WorkerFolderWriter::result_of(const Scenario& scenario) {
+    RunResult result = result_in_new_process(scenario, options_);
+    return was_interrupted(result) ? std::nullopt : std::optional(std::move(result));
+}
+
+Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
+    difference_ =
+        options_.base ? first_difference_in(run.scenario, run.result, options_) : std::nullopt;
+    if (difference_) run.first_difference = difference_->lines;
+    std::optional<Bytes> trace = record_with_calls(run, run_options(options_));
+    if (run.recording_error) recording_error_ = run.recording_error;
+    if (trace) return std::move(*trace);
+    is_cut_short_ = true;
+    progress_.clear();
+    print_err("stopped before the report of {}; to explain that run, replay its folder\n",
+              run.scenario.source.file);
+    return {};
+}
+
+void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
+    const std::vector<scenarios::Scenario> alone{scenario};
+    outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
+                  {0, scenario.setup.seed, is_grace_over});
+    is_cut_short_ |= is_grace_over();
+}
+
+std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::RecordedRun& run,
+                                        const std::string& command) {
+    report_refuted_steps(run.explanation);
+    kv::Explanation explanation = run.explanation;
+    if (difference_ && difference_->exists())
+        add_first_difference(*difference_, explanation.sentences);
+    return replay_page(trace, replay_report_of(run.trace, run.result, explanation, command));
+}
+
+bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {
+    const Result<Bytes> bytes = read_file(earlier);
+    if (!bytes) print_unwritten(to_text(bytes.errors().front()));
+    if (!bytes || !write_file(copy, as_text(bytes.value()))) return false;
+    print_err("kept the earlier {} as {}\n", failure_files::shrunk, copy);
+    return true;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,142 @@
+// Chooses an example for each cause, and reads from its shrunk run what the failure needs.
+#include "tools/whitewater/campaign/summarize/causes.hpp"
+
+#include <algorithm>
+
+#include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/load.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::FailedRun;
+using scenarios::Ingredients;
+
+namespace {
+
+// Returns the faults and features that the folder's shrunk run had up to `symptom`, the ID with
+// which the failure began. Returns nullopt if the folder has no shrunk run with this ID.
+std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
+                                              const std::string& symptom) {
+    if (!folder.has(failure_files::shrunk)) return std::nullopt;
+    const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
+    if (!trace) return std::nullopt;
+    const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
+    for (const sim::TraceFinding& recorded : trace.value().findings) {
+        if (!scenario || recorded.id != symptom) continue;
+        // The finding only tells ingredients_of() where to stop reading, so it needs no words.
+        scenarios::Finding first;
+        first.verdict = scenarios::verdict_named(recorded.verdict).value_or(first.verdict);
+        first.at = recorded.at;
+        first.event = recorded.event;
+        first.servers = recorded.servers;
+        Ingredients ingredients = ingredients_of(trace.value(), first);
+        ingredients.merge(ingredients_of(scenario.value().setup, /*guest=*/nullptr));
+        return ingredients;
+    }
+    return std::nullopt;
+}
+
+// Returns the finding that names a cause. Its example may repeat only a get, while the shrunk run
+// repeats a put. The summary explains the shrunk run, so its title must be "duplicate write".
+scenarios::Finding finding_for_title(const FoundCause& found) {
+    const scenarios::Finding& original = found.example->finding;
+    if (original.subcase != scenarios::Subcase::logged_read) return original;
+    if (const auto trace = load_trace(found.folder.file(failure_files::shrunk_trace)))
+        for (const scenarios::Finding& shrunk : scenarios::findings_of(trace.value()))
+            if (shrunk.id == original.id && shrunk.subcase != original.subcase) return shrunk;
+    return original;
+}
+
+}  // namespace
+
+// Groups the failed runs by cause. group_by_cause() takes the earliest run of a group as its
+// example, so the runs are first sorted from the best example to the worst. It asks for an
+// example's shrunk run to learn which faults and features the cause needs.
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
+                                  const scenarios::FailureClassifier& classifier,
+                                  ExamplePreference prefer) {
+    scenarios::RunList runs = summary.failed_runs();
+    const auto rank = [&](const FailedRun* run) {
+        const bool is_saved = prefer == ExamplePreference::saved && !run->folder.empty() &&
+                              FailureFolder(run->folder).has(".");
+        // Each shard has saved its own first run with this ID. Prefer the first of all, so that
+        // `merge` names the example that a single machine would.
+        const bool is_first = is_saved && summary.is_first(*run);
+        // The smallest rank is the best, hence the negations. The run's ID breaks ties.
+        return std::tuple(!classifier.blames_upgrade(*run), !is_first, !is_saved,
+                          urgency_of(run->finding), run->pattern.events, run->run);
+    };
+    std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
+    for (const FailedRun* run : std::exchange(runs, {})) ranked.emplace(rank(run), run);
+    for (const auto& [run_rank, run] : ranked) runs.push_back(run);
+
+    std::map<const FailedRun*, FailureFolder> folders;
+    const auto shrink = [&](const FailedRun& run) {
+        const FailureFolder& folder = folders.emplace(&run, folder_of(run)).first->second;
+        return shrunk_ingredients(folder, run.pattern.symptom);
+    };
+    std::vector<FoundCause> causes;
+    for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
+        // The cause's rate is measured against the runs of all random scenarios.
+        for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
+            if (summary.plan().is_all_drawn(i)) group.cause.rate.total += summary.tally(i).runs;
+        // group_by_cause() has called `shrink` for each example, so `folders` has it.
+        causes.push_back({group, folders.at(group.example)});
+    }
+    return causes;
+}
+
+void save_cause(const FoundCause& found) {
+    if (found.folder.is_complete())
+        write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
+}
+
+void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
+                                 const Plan& plan, ListedFailure& entry) {
+    ids.insert(entry.other_ids.begin(), entry.other_ids.end());
+    ids.erase(entry.finding.id);
+    entry.other_ids.assign(ids.begin(), ids.end());
+    for (const std::size_t i : scenarios) entry.other_scenarios.push_back(plan.name_of_scenario(i));
+}
+
+// Returns an entry of the summary for each cause. It describes the cause's example, and adds the
+// other IDs and scenarios with which the same cause has shown.
+std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
+                                         const Summary& summary) {
+    std::vector<ListedFailure> entries;
+    for (const FoundCause& found : causes) {
+        const RunId run = found.example->run;
+        ListedFailure entry{.finding = finding_for_title(found),
+                            .runs = count_of(found.runs),
+                            .first_run = summary.run_name(run),
+                            .command = found.example->command,
+                            .harm = found.folder.harm_note(),
+                            .first_difference = found.folder.text_of(failure_files::difference)};
+        // Name the folder only if the run was saved. After `merge`, the example may be a run that
+        // no shard has chosen as one.
+        if (found.folder.has(".") || summary.is_first(*found.example))
+            entry.folder = found.folder.path();
+        entry.upgrade = upgrade_verdict_in(found.folder);
+        // Only a shrunk run shows what is needed. The original has most ingredients by chance.
+        if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
+        std::set<std::string> ids;
+        std::set<std::size_t> scenarios;
+        scenarios::RunList same_id;
+        for (const FailedRun* failed : found.runs) {
+            std::set<std::string> own_ids = ids_of(*failed);
+            if (own_ids.contains(entry.finding.id)) same_id.push_back(failed);
+            ids.merge(own_ids);
+            if (failed->run.scenario != run.scenario) scenarios.insert(failed->run.scenario);
+        }
+        // The example is the most harmful run, so the others may have ended before that harm.
+        if (count_of(same_id) < entry.runs)
+            entry.notes.push_back(fmt::format("{} of these runs went as far as {}",
+                                              count_of(same_id), entry.finding.id));
+        add_other_ids_and_scenarios(ids, scenarios, summary.plan(), entry);
+        entries.push_back(std::move(entry));
+    }
+    return entries;
+}
+
+}  // namespace whitewater::tools

@@ -1,0 +1,42 @@
+// Finds the causes of a campaign's failed runs, each with the folder of its example.
+#pragma once
+
+#include <functional>
+#include <vector>
+
+#include "scenarios/failure/cause/grouping.hpp"
+#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
+
+namespace whitewater::tools {
+
+struct FoundCause : scenarios::CauseGroup {
+    FailureFolder folder;  // of the example; it may not exist on disk
+};
+
+// Returns the folder of a run that is to be an example, after saving and shrinking it if possible.
+using ExampleFolder = std::function<FailureFolder(const scenarios::FailedRun&)>;
+
+// Which run becomes the example of a cause. `saved` prefers one that already has a folder, for
+// callers that can't save another, such as `merge`.
+enum class ExamplePreference : std::uint8_t { saved, short_runs };
+
+// Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
+// equally grave ones, the shortest. With ExamplePreference::saved, a run that has a folder goes
+// first. A failure of the upgrade goes before all those.
+std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
+                                  const scenarios::FailureClassifier& classifier,
+                                  ExamplePreference prefer);
+
+// Writes the cause into its example's folder, where `whitewater keep` reads it.
+void save_cause(const FoundCause& found);
+
+// Returns one entry of the printed summary for each cause.
+std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
+                                         const Summary& summary);
+// Adds `ids` to the entry's `other_ids`, except the entry's own ID. Adds the names of `scenarios`
+// to its `other_scenarios`.
+void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
+                                 const Plan& plan, ListedFailure& entry);
+
+}  // namespace whitewater::tools

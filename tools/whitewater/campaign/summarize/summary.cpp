@@ -1,0 +1,232 @@
+// Counts results, and finds the problems that only all runs together show.
+#include "tools/whitewater/campaign/summarize/summary.hpp"
+
+#include <algorithm>
+
+#include "raft/safety/findings.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/runner/totals/substance.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/print.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::all_budgets;
+using scenarios::make_finding;
+using scenarios::RunResult;
+using scenarios::Verdict;
+
+// Adds a run to the totals of the campaign and of its scenario. In a search, a run that tested less
+// than it asks for is no failure, because random scenarios often do.
+void Summary::add(const RunRecord& record) {
+    RunResult result = record.result;
+    if (record.is_of_search) excuse_vacuous(result);
+    if (!result.findings.empty() && result.findings.front().id == scenarios::inapplicable_step)
+        why_inapplicable_.emplace(record.run.scenario, result.findings.front().sentence);
+    simulated_us_ += static_cast<std::uint64_t>(result.figures.ended.us);
+    total_.add(result, record.run.scenario);
+    tallies_[record.run.scenario].add(result, record.run.scenario);
+    for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
+    for (const std::string& fault : record.faults) ++faults_[fault];
+    for (const std::string& feature : result.figures.worked) ++features_[feature];
+    is_search_ |= record.is_of_search;
+    if (record.has_feature_sample) ++sampled_runs_;
+    add_costs(record);
+}
+
+// Adds a failure to the problem with its ID. The lowest seed becomes the example, because `merge`
+// adds the runs of its shards in any order.
+void Summary::add_failure(const scenarios::FailedRun& failed) {
+    const RunId run = failed.run;
+    CampaignProblem& problem = failed_[{run.scenario, failed.finding.id}];
+    ++problem.runs;
+    if (problem.runs == 1 || run.seed < problem.seed) {
+        problem.finding = failed.finding;
+        problem.scenario = run.scenario;
+        problem.command_and_folder = {failed.command};
+        problem.seed = run.seed;
+        if (!failed.folder.empty()) problem.command_and_folder.push_back(failed.folder);
+    }
+    problem.ids.merge(ids_of(failed));
+    // The rest serves to group failures by cause, and to choose their examples. The project already
+    // has the cause and an example of a kept failure.
+    if (failed.is_kept) return;
+    RunId& first =
+        first_runs_.try_emplace({failed.finding.id, failed.pattern.symptom}, run).first->second;
+    first = std::min(first, run);
+    failed_runs_.add(failed);
+}
+
+void Summary::add_verdict(const scenarios::FailedRun& failed,
+                          const scenarios::UpgradeVerdict& verdict) {
+    const auto problem = failed_.find({failed.run.scenario, failed.finding.id});
+    if (problem != failed_.end()) problem->second.upgrades[failed.run.seed] = verdict;
+}
+
+// Adds the run's wasted work to each budget, and remembers the worst run. The earlier run wins a
+// tie, so the order in which `merge` adds runs doesn't matter.
+void Summary::add_costs(const RunRecord& record) {
+    if (record.ended_search_early) has_ended_early_ = true;
+    for (std::size_t i = 0; i < record.counts.size(); ++i) {
+        const scenarios::Count& count = record.counts[i];
+        BudgetTotals& budget = budgets_[i];
+        const bool wins_tie =
+            count.cost.needless == budget.worst.cost.needless && record.run < budget.worst_run;
+        if (!budget.add(count) && !wins_tie) continue;
+        budget.worst = count;
+        budget.worst_run = record.run;
+    }
+}
+
+void Summary::add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
+                                     const std::string& command) {
+    const std::string sentence =
+        fmt::format("expected a run to violate {}, but none did", must.property);
+    other_problems_.push_back(
+        {make_finding(Verdict::expectation, "must.not_violated", sentence), scenario, {command}});
+}
+
+void Summary::note_early_end(Verdict verdict, const std::string& sentence, std::size_t scenario) {
+    const std::string before =
+        missing_runs_ ? missing_runs_->finding.sentence + "; " : "runs are missing; ";
+    missing_runs_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
+    finished_scenarios_ = scenario;
+}
+
+bool Summary::is_judged(std::size_t row) const {
+    constexpr std::uint64_t fewest_runs_to_judge = 100;
+    return total_.runs >= fewest_runs_to_judge && budgets_[row].can_judge(all_budgets()[row]);
+}
+
+scenarios::Judge Summary::judge() const {
+    return {plan_.options.known, plan_.options.fail_on.value_or(raft::default_fail_on(plan_.raft))};
+}
+
+scenarios::Finding Summary::finding_of_budget(std::size_t row) const {
+    const scenarios::Budget& budget = all_budgets()[row];
+    const BudgetTotals& sum = budgets_[row];
+    const std::string place = sum.worst.server == nobody
+                                  ? ""
+                                  : fmt::format(", first on {} at {}", name_of(sum.worst.server),
+                                                to_text(sum.worst.first_bad_time));
+    return make_finding(Verdict::expectation, fmt::format("budget.{}", budget.name),
+                        fmt::format("{}. The worst run is {}{}; --print shows its scenario.",
+                                    to_text(sum.total, budget), run_name(sum.worst_run), place),
+                        {std::string(budget.name)});
+}
+
+// Returns a finding or advice for each exceeded limit on wasted work, such as needless elections.
+// One that is marked as known is only noted.
+RunResult Summary::judge_budgets(IsExceeded is_exceeded) const {
+    RunResult result;
+    for (std::size_t i = 0; i < budgets_.size(); ++i)
+        if (is_judged(i) && (budgets_[i].*is_exceeded)(all_budgets()[i]))
+            judge().admit(finding_of_budget(i), result);
+    judge().conclude(result);
+    return result;
+}
+
+bool Summary::is_far_over_a_budget() const {
+    return !judge_budgets(&BudgetTotals::is_far_over).findings.empty();
+}
+
+// Returns the findings that only all runs together show: too much wasted work, and things that no
+// run has tested. If runs are missing, only the wasted work is judged, because the missing runs
+// might have exercised what the others never did.
+RunResult Summary::judge_whole_campaign() const {
+    RunResult result = judge_budgets(&BudgetTotals::is_over);
+    if (missing_runs_) return result;
+    // One shard can be far over a budget while the sum of all shards is within it. No finding then
+    // fails the search, but that shard has skipped seeds, so the search must not pass.
+    if (has_ended_early_ && result.findings.empty())
+        result.findings.push_back(
+            make_finding(Verdict::undecided, "campaign.unfinished",
+                         "a shard stopped at an exceeded budget, but the combined shards are "
+                         "within it; search again without --fail-fast"));
+    const RunResult vacuity = judge_vacuity(total_, plan_.options.known);
+    result.findings.insert(result.findings.end(), vacuity.findings.begin(), vacuity.findings.end());
+    result.exemptions.insert(result.exemptions.end(), vacuity.exemptions.begin(),
+                             vacuity.exemptions.end());
+    result.known.insert(vacuity.known.begin(), vacuity.known.end());
+    return result;
+}
+
+// Adds a problem for each scenario that never ran, or whose runs were all vacuous.
+void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
+    if (plan_.scenarios.empty())
+        problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",
+                                         "this Raft can run none of the scenarios")});
+    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
+        const scenarios::Tally& tally = tallies_[i];
+        // After a failure or an early end, the campaign already has a reason not to pass.
+        if (tally.runs == 0 && total_.failed == 0 && !missing_runs_)
+            problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
+                                             "it never ran; give the search more time or seeds"),
+                                i});
+        const auto found = tally.exemptions.find(scenarios::vacuous_run);
+        const bool is_always_vacuous =
+            found != tally.exemptions.end() && found->second.runs >= tally.runs;
+        if (!is_always_vacuous) continue;
+        const auto& vacuous = found->second;
+        problems.push_back(
+            {make_finding(
+                 Verdict::vacuous, "campaign.always_vacuous",
+                 fmt::format(
+                     "no run exercised everything that the scenario asks for; with seed {}: {}",
+                     vacuous.first.seed, vacuous.example.reason)),
+             i,
+             {command_to_repeat(plan_, vacuous.first)}});
+    }
+}
+
+// Returns all reasons why the campaign doesn't pass: the failures, in the order of their first
+// runs, and then those that concern a scenario or the campaign as a whole.
+std::vector<CampaignProblem> Summary::problems() const {
+    std::vector<CampaignProblem> problems;
+    problems.reserve(failed_.size());
+    for (const auto& [scenario_and_id, problem] : failed_) problems.push_back(problem);
+    // add_failure() has given each of these problems a scenario.
+    std::stable_sort(problems.begin(), problems.end(),
+                     [](const CampaignProblem& a, const CampaignProblem& b) {
+                         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
+                     });
+    problems.insert(problems.end(), other_problems_.begin(), other_problems_.end());
+    for (const scenarios::Finding& finding : judge_whole_campaign().findings)
+        problems.push_back({finding});
+    judge_scenarios(problems);
+    if (missing_runs_) problems.push_back(*missing_runs_);
+    return problems;
+}
+
+Verdict Summary::verdict() const {
+    scenarios::WorstFinding worst;
+    if (total_.failed > 0) worst.note(total_.worst.example);
+    for (const CampaignProblem& problem : problems()) worst.note(problem.finding);
+    return worst.verdict();
+}
+
+// Writes the JUnit file, if one is named, and returns the exit code. It first warns of each value
+// of --known that matched nothing, because that is a typo, or the bug is gone.
+int Summary::finish(const std::string& junit_file) const {
+    // A value may match no single run, but a finding about all runs, such as an exceeded budget.
+    const std::set<std::string> excused = judge_whole_campaign().known;
+    const std::vector<std::string_view> checks(raft::check_names().begin(),
+                                               raft::check_names().end());
+    std::string unused;
+    std::string hint;
+    for (const std::string& word : plan_.options.known) {
+        if (total_.exemptions.contains("known." + word) || excused.contains(word)) continue;
+        unused += (unused.empty() ? "'" : " or '") + word + "'";
+        // Suggest a spelling only if the part before the dot names no check.
+        if (hint.empty() && !raft::check_named(raft::check_in(word)))
+            hint = scenarios::did_you_mean(raft::check_in(word), checks);
+    }
+    if (!unused.empty()) print_err("no run had the known failure {}{}\n", unused, hint);
+    if (!junit_file.empty()) write_file(junit_file, junit());
+    return exit_code(verdict());
+}
+
+}  // namespace whitewater::tools

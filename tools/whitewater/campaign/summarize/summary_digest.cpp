@@ -1,0 +1,302 @@
+// Builds the summary of a campaign: its failures, and a few lines on what the runs didn't check or
+// try.
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "raft/safety/findings.hpp"
+#include "scenarios/failure/report/course_lab.hpp"
+#include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
+#include "tools/whitewater/support/text_lines.hpp"
+
+namespace whitewater::tools {
+
+namespace {
+
+constexpr std::string_view known_prefix = "known.";
+
+// Returns true if the IDs are equal, or belong to the same rule of Raft. For example, committing
+// too early is advice if no later leader could lack the entry, and a failure if one could. Both
+// show the same mistake. Two IDs of "recovery" or "budget" are unrelated.
+bool is_same_rule(const std::string& id, const std::string& other) {
+    return id == other ||
+           (raft::check_in(id) == raft::check_in(other) && raft::check_named(raft::check_in(id)));
+}
+
+// Returns the summary's entry for `word`, a value of --known. Its sentence says what the tolerated
+// failure has led to, since those findings were excused with it.
+ListedFailure entry_for_known_id(const scenarios::Tally& tally, const std::string& word) {
+    ListedFailure known{ListedFailure::Status::known};
+    known.finding.id = word;
+    std::string& sentence = known.finding.sentence;
+    sentence = "It doesn't fail the test, because --known names it.";
+    const auto found = tally.consequences.find(std::string(known_prefix) + word);
+    if (found == tally.consequences.end()) return known;
+    for (const auto& [id, group] : found->second) {
+        const std::string runs = counted(group.runs, "run");
+        if (id == scenarios::rest_of_run) {  // no finding, but the part of a run that was cut off
+            sentence += fmt::format(" It ended {}.", runs);
+        } else {
+            known.other_ids.push_back(group.example.what);
+            sentence += fmt::format(" It led to {} in {}.", group.example.what, runs);
+        }
+    }
+    return known;
+}
+
+// Adds a line if a damaged server has halted, because such a run passes without that server.
+void add_halts_after_damage(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    const auto halts = tally.exemptions.find("halted.damage");
+    if (halts == tally.exemptions.end()) return;
+    notes.push_back(
+        fmt::format("a server with corrupt files halted in {}, which is allowed; first {}",
+                    counted(halts->second.runs, "run"), halts->second.example.what));
+}
+
+void add_lost_writes(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    const auto losses = tally.exemptions.find("force.lost_writes");
+    if (losses == tally.exemptions.end()) return;
+    notes.push_back(
+        fmt::format("quorum-loss recovery lost writes in {}, which is allowed; first {}",
+                    counted(losses->second.runs, "run"), losses->second.example.what));
+}
+
+// Adds a line for each thing that the adapter could report, with the checks that need it.
+void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string>& notes) {
+    constexpr std::size_t room = 90;  // characters for the names of the checks
+    constexpr std::string_view separator = "; ";
+    // The names of the checks, by what the adapter would have to report.
+    std::map<std::string, std::vector<std::string>> checks;
+    for (const auto& [id, group] : tally.exemptions) {
+        const scenarios::Exemption& skipped = group.example;
+        // A check may need several things, and is then listed under each of them.
+        const std::string& remedies = skipped.remedy;
+        for (std::size_t start = 0; start < remedies.size();) {
+            const std::size_t end = std::min(remedies.find(separator, start), remedies.size());
+            checks[remedies.substr(start, end - start)].push_back(skipped.what);
+            start = end + separator.size();
+        }
+    }
+    for (const auto& [remedy, names] : checks)
+        notes.push_back(fmt::format("to check {}, {}", abbreviated_list(names, room), remedy));
+}
+
+}  // namespace
+
+std::string title_of_plan(const Plan& plan) {
+    std::string subject = plan.scenarios.size() == 1 ? plan.scenarios.front().name
+                                                     : counted(plan.scenarios.size(), "scenario");
+    subject.erase(0, subject.rfind('/') + 1);  // a long path would push the failures down
+    if (plan.is_swarm)
+        subject = plan.is_all_drawn(0) ? "random scenarios" : subject + " with random faults";
+    return fmt::format("{}: {}{}", plan.raft.empty() ? "Whitewater's own Raft" : plan.raft, subject,
+                       plan.seeds ? ", " + to_text(*plan.seeds) : "");
+}
+
+ListedFailure Summary::listed(const CampaignProblem& problem) const {
+    ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
+    add_other_ids_and_scenarios(problem.ids, {}, plan_, failure);
+    if (problem.runs > 0)
+        failure.first_run = run_name({problem.seed, *problem.scenario});
+    else if (problem.scenario)
+        failure.finding.sentence.insert(0, plan_.name_of_scenario(*problem.scenario) + ": ");
+    if (problem.upgrades.contains(problem.seed))
+        failure.upgrade = problem.upgrades.at(problem.seed);
+    if (!problem.command_and_folder.empty()) failure.command = problem.command_and_folder.front();
+    if (problem.command_and_folder.size() > 1) {
+        failure.folder = problem.command_and_folder.back();
+        failure.harm = FailureFolder(failure.folder).harm_note();
+    }
+    return failure;
+}
+
+// Returns one entry for each ID, which adds up the problems of all scenarios. If list_causes() has
+// grouped the failed runs by cause, those entries stand for them instead.
+std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& problems) const {
+    std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
+    std::map<std::string, std::size_t> positions;  // in `groups`, by ID
+    for (const CampaignProblem& problem : problems) {
+        const bool is_of_failed_runs = problem.runs > 0;  // else only all runs together show it
+        if (causes_ && is_of_failed_runs) continue;
+        const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
+        // A problem of the whole campaign has no scenario to add to a group, so it stands alone.
+        if (is_first || !problem.scenario) {
+            groups.push_back(listed(problem));
+            continue;
+        }
+        ListedFailure& group = groups[position->second];
+        group.runs += problem.runs;
+        add_other_ids_and_scenarios(problem.ids, {*problem.scenario}, plan_, group);
+    }
+    return groups;
+}
+
+// Returns the entries of the summary, the worst first: the failures, and those that --known
+// tolerates. A failure gets the advice that shows the same mistake, the known bugs that it
+// resembles, and hints for a student. While the search runs, what only all runs can show is left
+// out.
+std::vector<ListedFailure> Summary::failures(Stage stage) const {
+    std::vector<CampaignProblem> counted_problems = problems();
+    if (stage == Stage::running)
+        std::erase_if(counted_problems,
+                      [](const CampaignProblem& problem) { return problem.runs == 0; });
+    std::vector<ListedFailure> entries = grouped(counted_problems);
+    for (ListedFailure& failure : entries)
+        for (const auto& advice : total_.advice) {
+            const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
+            if (is_same(failure.finding.id) ||
+                std::any_of(failure.other_ids.begin(), failure.other_ids.end(), is_same))
+                failure.advice.push_back(advice.first);
+        }
+    for (ListedFailure& failure : entries)
+        failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
+    if (const auto last_finished = plan_.declared.lab_part) {
+        for (ListedFailure& failure : entries) {
+            const std::vector<std::string> notes = scenarios::notes_for_student(
+                *last_finished, failure.finding.id, failure.needs, failure.first_run);
+            failure.notes.insert(failure.notes.end(), notes.begin(), notes.end());
+        }
+    }
+    for (const auto& [id, group] : total_.exemptions) {
+        if (!id.starts_with(known_prefix)) continue;
+        entries.push_back(entry_for_known_id(total_, id.substr(known_prefix.size())));
+        entries.back().runs = group.runs;
+        entries.back().first_run = run_name(group.first);
+        entries.back().command = command_to_repeat(plan_, group.first);
+    }
+    // These values of --known have excused a finding about all runs, so they have no first run.
+    if (stage == Stage::ended)
+        for (const std::string& word : judge_whole_campaign().known)
+            entries.push_back(entry_for_known_id(total_, word));
+    return worst_first(std::move(entries));
+}
+
+// Adds what doesn't fail the campaign: the advice, the checks that were relaxed, and the scenarios
+// that the Raft can't run.
+void Summary::add_remarks(Digest& digest) const {
+    const auto add_exemption = [&digest](const scenarios::Exemption& exemption, std::uint64_t runs,
+                                         const std::string& first_run) {
+        if (exemption.id.starts_with(known_prefix)) return;  // listed as a known failure instead
+        const std::string remedy =
+            exemption.remedy.empty() ? "" : "; to check that, " + exemption.remedy;
+        digest.exemptions.push_back({exemption.id,
+                                     exemption.what + ", because " + exemption.reason + remedy,
+                                     runs, first_run});
+    };
+    for (const auto& [id, group] : total_.advice)
+        digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
+    for (const auto& [id, group] : total_.exemptions)
+        add_exemption(group.example, group.runs, run_name(group.first));
+    // The remarks on all runs together have no number of runs, and no first run.
+    const scenarios::RunResult together = judge_whole_campaign();
+    for (const scenarios::Finding& finding : together.advice)
+        digest.advice.push_back({finding.id, finding.sentence});
+    for (const scenarios::Exemption& exemption : together.exemptions)
+        add_exemption(exemption, 0, "");
+    for (const scenarios::Exemption& left_out : plan_.left_out)
+        digest.not_applicable.push_back({left_out.what, left_out.reason});
+}
+
+// Returns a line for each of the user's scenarios that only its runs have shown not to be
+// applicable.
+std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
+    std::vector<std::string> lines;
+    for (const auto& [scenario, sentence] : why_inapplicable_) {
+        const std::string name = plan_.name_of_scenario(scenario);
+        if (tallies_[scenario].inapplicable == tallies_[scenario].runs && !name.starts_with('@'))
+            lines.push_back(printable(fmt::format("{}: {}", name, sentence)));
+    }
+    return lines;
+}
+
+// Adds short notes on what the user may want to change: scenarios that didn't run, warnings, and
+// checks that need more from the adapter. The summary has to stay short, so it names only a few.
+void Summary::add_notes(Digest& digest) const {
+    if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
+    for (const std::string& file : plan_.untested_changes)
+        digest.notes.push_back(fmt::format(
+            "the two versions differ in {}, which the adapter never runs", printable(file)));
+    // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
+    // change their own files, and if no scenario applies, there is no other result.
+    constexpr std::size_t most_left_out = 3;
+    std::size_t named = 0;
+    for (const scenarios::Exemption& scenario : plan_.left_out) {
+        const bool is_only_result = plan_.scenarios.empty() && named == 0;
+        const bool is_of_library = scenario.what.starts_with('@');
+        if (named == most_left_out || (is_of_library && !is_only_result)) continue;
+        digest.notes.push_back(plan_.line_for_left_out(scenario));
+        ++named;
+    }
+    for (const std::string& line : lines_for_inapplicable_runs()) digest.notes.push_back(line);
+    std::vector<std::string> scenario_warnings;  // of several, only their number is shown
+    for (const std::string& warning : warnings()) {
+        // A warning about a scenario starts with the scenario's name instead.
+        const bool is_about_adapter = warning.starts_with("warning: ");
+        (is_about_adapter ? digest.notes : scenario_warnings).push_back(warning);
+    }
+    if (scenario_warnings.size() == 1) digest.notes.push_back(scenario_warnings.front());
+    if (scenario_warnings.size() > 1)
+        digest.notes.push_back(counted(scenario_warnings.size(), "warning") +
+                               "; --verbose lists them");
+    add_halts_after_damage(total_, digest.notes);
+    add_lost_writes(total_, digest.notes);
+    // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
+    // that of the lab.
+    if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)
+        add_adapter_remedies(total_, digest.reminders);
+}
+
+// Collects all that the text, the Markdown, and the JSON say about the finished campaign. It ends
+// with the command that reproduces the worst failure that has a folder.
+Digest Summary::digest() const {
+    Digest digest{.title = title_of_plan(plan_),
+                  .failures = failures(Stage::ended),
+                  .untried = untried(),
+                  .details = details(),
+                  .verdict = verdict(),
+                  .totals = figures(),
+                  .runs = total_.runs,
+                  .failed = total_.failed};
+    if (!plan_.left_out.empty())
+        digest.totals += "; " + counted(plan_.left_out.size(), "scenario") + " not applicable";
+    for (std::size_t i = 0; i < raft::check_count; ++i)
+        if (total_.checked && total_.checked->test(i))
+            digest.checked.emplace_back(raft::check_names()[i]);
+    add_remarks(digest);
+    add_notes(digest);
+    for (ListedFailure& failure : digest.failures) {
+        failure.command = without_comment(plan_, failure.command);  // the title names the Raft
+        // A kept failure has no first run, and its own entry shows the command.
+        if (digest.next.empty() && failure.fails() && !failure.folder.empty() &&
+            !failure.first_run.empty())
+            digest.next = fmt::format("reproduce with\n  whitewater replay {}\n",
+                                      printable(shell_word(failure.folder)));
+    }
+    return digest;
+}
+
+Digest Summary::digest_after_runs() const {
+    Digest rest = digest();
+    rest.title.clear();
+    for (const std::string& printed : warnings()) std::erase(rest.notes, printed);
+    for (const std::string& printed : lines_for_inapplicable_runs())
+        std::erase(rest.notes, printed);
+    const auto is_printed = [](const ListedFailure& failure) {
+        return failure.fails() && failure.runs > 0;
+    };
+    // After a single run, the list would only repeat what stands right above it.
+    if (total_.runs == 1) std::erase_if(rest.failures, is_printed);
+    for (ListedFailure& failure : rest.failures) failure.was_printed = is_printed(failure);
+    return rest;
+}
+
+int report_nothing_applicable(const SimulationOptions& options) {
+    const Plan plan = plan_of(options, {});
+    publish(Summary(plan).digest(), options);
+    return Summary(plan).finish(options.junit_file);
+}
+
+}  // namespace whitewater::tools
