@@ -180,7 +180,7 @@ bool is_among(const ViolationClaim& claim, const raft::Findings& findings) {
 // explain() tells only the violations that the failure depends on, but a program may also give
 // ExplanationBuilder all of them.
 bool ClaimChecker::holds(const ViolationClaim& claim) {
-    return is_among(claim, judgement().findings) || is_among(claim, judge_offline(trace_).findings);
+    return is_among(claim, judgement().findings) || is_among(claim, all_violations_);
 }
 
 // The answers of the core must contradict each other even if no other operation was ever answered.

@@ -115,7 +115,8 @@ class ClaimChecker {
     const OfflineJudgement& judgement();
 
     const sim::Trace& trace_;
-    std::optional<OfflineJudgement> judgement_;
+    std::optional<OfflineJudgement> judgement_;  // with the violations that the failure depends on
+    raft::Findings all_violations_;              // set with judgement_
 };
 
 }  // namespace whitewater::kv

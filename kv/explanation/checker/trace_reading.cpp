@@ -242,7 +242,8 @@ Seq ClaimChecker::last_copy_lost_at(const std::vector<raft::EntryId>& entries) c
 const OfflineJudgement& ClaimChecker::judgement() {
     if (!judgement_) {
         judgement_ = judge_offline(trace_);
-        judgement_->findings = related_violations(judgement_->findings, trace_);
+        all_violations_ = std::move(judgement_->findings);
+        judgement_->findings = related_violations(all_violations_, trace_);
     }
     return *judgement_;
 }
