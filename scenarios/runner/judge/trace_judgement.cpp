@@ -87,7 +87,12 @@ std::optional<Finding> finding_of_header(const sim::Trace& trace) {
 
 std::vector<Finding> findings_to_show(const Judgement& judgement, const sim::Trace& trace) {
     const std::optional<Finding> recorded = finding_of_header(trace);
-    return judgement.findings.empty() && recorded ? std::vector{*recorded} : judgement.findings;
+    std::vector<Finding> findings = judgement.findings;
+    // No checker can find a panic or a stall, but that is what the explanation describes, even if
+    // an invariant was violated before.
+    if (recorded && (findings.empty() || !raft::check_named(recorded->name)))
+        findings.insert(findings.begin(), *recorded);
+    return findings;
 }
 
 }  // namespace whitewater::scenarios

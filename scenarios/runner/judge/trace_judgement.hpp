@@ -38,7 +38,8 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file,
 // passed. judge() cannot find such failures if they concern what the scenario expected.
 std::optional<scenarios::Finding> finding_of_header(const sim::Trace& trace);
 
-// Returns the findings of the judgement or, if it has none, that of the trace's header.
+// Returns the findings of the judgement, after that of the trace's header if no checker can find
+// it.
 std::vector<scenarios::Finding> findings_to_show(const Judgement& judgement,
                                                  const sim::Trace& trace);
 

@@ -84,6 +84,18 @@ TEST(FindingOfHeader, IsEmptyIfTheRunPassedOrTheVerdictIsUnknown) {
     }
 }
 
+TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
+    scenarios::Judgement judgement;
+    judgement.findings = {
+        scenarios::make_finding(scenarios::Verdict::safety, "read_is_confirmed.no_quorum", "")};
+    sim::Trace trace = trace_of(1);
+    trace.findings = {{.verdict = "safety", .name = "exit", .id = "exit.panic"}};
+    EXPECT_EQ(findings_to_show(judgement, trace).size(), 2U);
+    EXPECT_EQ(findings_to_show(judgement, trace).front().id, "exit.panic");
+    trace.findings.front().name = "read_is_confirmed";
+    EXPECT_EQ(findings_to_show(judgement, trace).size(), 1U);
+}
+
 // Both verdicts point to the wrong answer, not to the end of the run.
 TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     const std::string file =
