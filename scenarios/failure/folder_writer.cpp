@@ -226,9 +226,9 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         std::optional<RecordedRun> run = save_shrunk(harm_folder, *harm, harm_context, "");
         if (!run) return false;
         recall_difference(folder, *run);
-        note =
-            printable(fmt::format("It leads to {}: {}", harm->finding.id, harm->finding.sentence)) +
-            cutoff;
+        // The search matches violations by ID, so another bug may be behind the one in that run.
+        note = printable(fmt::format("In another run, the same violation leads to {}: {}{}",
+                                     harm->finding.id, harm->finding.sentence, cutoff));
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
         // describes the run with the harm, unless the harm doesn't go back to that rule.
         harm_context.rule_id = shrunk.finding.id;

@@ -85,7 +85,7 @@ TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
 
 TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
     const std::string out = new_folder();
-    const char* harm = "It leads to durability.";
+    const char* harm = " leads to durability.";
     expect_result(explore({"@election/a_leader_emerges", "--set", "mutation=ack_before_fsync",
                            "--seeds", "1..1", "--out", out}),
                   1, harm);

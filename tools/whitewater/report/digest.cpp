@@ -26,17 +26,18 @@ std::vector<std::string> resemblance_sentences(const ListedFailure& failure) {
     return sentences;
 }
 
-// Shortens "It leads to ID: sentence" to the ID and its common name.
+// Replaces the sentence in "... leads to ID: sentence", from a failure's folder, with the ID's
+// common name.
 std::string short_harm_note(const std::string& note) {
-    constexpr std::string_view opening = "It leads to ";
     const std::size_t colon = note.find(": ");
-    if (!note.starts_with(opening) || colon == std::string::npos) return note;
-    const std::string id = note.substr(opening.size(), colon - opening.size());
+    if (colon == std::string::npos) return note;
+    const std::string opening = note.substr(0, colon);
+    const std::string id = opening.substr(opening.rfind(' ') + 1);
     const Verdict verdict =
         id.starts_with("linearizability.") ? Verdict::not_linearizable : Verdict::safety;
     scenarios::Finding harm = scenarios::make_finding(verdict, id, note);
     harm.subcase = stored_subcase(harm);
-    return fmt::format("{}{} ({}).", opening, id, common_name(harm));
+    return fmt::format("{} ({}).", opening, common_name(harm));
 }
 
 nlohmann::ordered_json text_or_null(std::string_view text) {

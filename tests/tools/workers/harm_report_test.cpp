@@ -1,0 +1,41 @@
+// Tests which run a report describes after the search for harm.
+#include "tests/tools/guests/support.hpp"
+#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+
+namespace whitewater::tools::harm_report_test {
+namespace {
+
+const std::string calm = "elect n2\nc1 put x 1 -> ok\n";
+const std::string early_acknowledgment = "mutation ack_before_fsync\n";
+
+// Returns the report of an early acknowledgment, for which the search has found this harmful run.
+std::string report_with(const std::string& harmful) {
+    SimulationOptions options;
+    options.is_interrupted = [] { return false; };
+    const auto shrunk = [&](const std::string& text) {
+        scenarios::Shrunk run{scenarios::parse(text, "").value(), {}};
+        run.finding = result_in_new_process(run.scenario, options).findings.at(0);
+        return run;
+    };
+    const FailureFolder folder(temporary_file("folder"));
+    std::filesystem::remove_all(folder.path());
+    std::filesystem::create_directories(folder.path());
+    ProgressLine progress;
+    EXPECT_TRUE(WorkerFolderWriter(options, progress)
+                    .add(folder, shrunk(early_acknowledgment + calm), {shrunk(harmful)}));
+    return folder.text_of(failure_files::report);
+}
+
+TEST(HarmReport, DescribesTheHarmfulRunOnlyIfThatBeginsWithTheSameViolation) {
+    EXPECT_HAS(report_with(early_acknowledgment +
+                           "nodes 3\ndisk sync 50ms\nelect n1\nc1 put x 1 via n1 -> ok\n"
+                           "crash n1 n2 n3 losing\nrestart n2 n3\nwait 3s\n"),
+               "shows alone. It leads to");
+    const std::string other = report_with("mutation apply_before_commit\n" + calm);
+    EXPECT_HAS(other, "Finding: persisted_before_sent");
+    EXPECT_HAS(other, "In another run, the same violation leads to");
+}
+
+}  // namespace
+}  // namespace whitewater::tools::harm_report_test
