@@ -196,13 +196,14 @@ bool Checkers::contiguous_log(ObservedServer& s, EntryId entry) {
 }
 
 // §3.6.1: elections compare logs by their last entries, so those must have the highest terms.
+// The server needn't have appended the entry now: it may have kept it when it loaded a snapshot.
 void Checkers::contiguous_log_of_terms(const ObservedServer& s, EntryId entry) {
     if (entry.term >= s.log.last().term) return;
     report(Check::contiguous_log, [&] {
         return details({"falling_term", {s.self}, {entry}},
-                       "{} appended entry {} to its log, which {}. No leader's log has a term that "
-                       "falls, and this one now looks older in elections.",
-                       s.self, entry, end_of(s.log));
+                       "{}'s log has entry {} right after entry {}. No leader's log has a term "
+                       "that falls, and this one now looks older in elections.",
+                       s.self, entry, s.log.last());
     });
 }
 

@@ -189,7 +189,7 @@ inline constexpr std::array rows = {
     CheckRow{"acknowledged_before_durable", "A write is acknowledged before it is durable", rule,
              "§3.8", "a write is durable on a quorum before it is acknowledged to the client",
              EvidenceSet{log, disk, members}, EvidenceSet{}, hazard, Harms{durability}},
-    CheckRow{"contiguous_log", "An entry is not appended at the end of its log", rule, "§3.5",
+    CheckRow{"contiguous_log", "A log has a gap, or a term that falls", rule, "§3.5",
              "a log has no gaps, and the terms of its entries never decrease", EvidenceSet{log},
              EvidenceSet{}, hazard, Harms{log_matching}},
     CheckRow{"removes_only_conflicts", "A follower removes entries that it should keep", rule,

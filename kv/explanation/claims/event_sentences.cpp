@@ -68,7 +68,8 @@ constexpr std::pair<TraceKind, const char*> event_forms[] = {
     {TraceKind::voted, "{node} voted for {peer} in term {term}."},
     {TraceKind::vote_sent, "{node} sent {peer} its vote for term {term}."},
     {TraceKind::invoke, "{node} called {request}."},
-    {TraceKind::proposed, "{node}, as leader, appended {request} to its log as {entry}."},
+    // For a client's first request, the entry may only open its session.
+    {TraceKind::proposed, "{node}, as leader, appended {entry} for {request}."},
     {TraceKind::truncated, "{node} truncated its log from entry {index} on."},
     // A guest has this event also for a snapshot from its leader, if its log has that entry.
     {TraceKind::snapshot_taken, "{node} saved a snapshot up to {entry}."},

@@ -76,7 +76,8 @@ class LogTable {
         // A trace names its Raft only if that is not our own.
         if (!trace_.raft.empty())
             legend += "This is what each server has stored or reported; its memory may be ahead.\n";
-        if (rows.find("|**") != std::string::npos) legend += "Bold entries are committed.\n";
+        if (rows.find("|**") != std::string::npos)
+            legend += "An entry is bold if that server knows it to be committed.\n";
         if (rows.find("|down") != std::string::npos && !columns.empty())
             legend += "A server that is down shows the log that it had before.\n";
         return fmt::format("{}\n{}\n{}{}{}", head, separator, rows, legend.empty() ? "" : "\n",

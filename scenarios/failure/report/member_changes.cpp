@@ -21,8 +21,19 @@ struct MemberChange {
     bool was_asked = false;                 // false for an entry with the initial members
     std::string members{};
     std::string first_use{};  // the first server to use the members: "n1 at 0.200000s"
-    std::string committed{};  // the time at which they became the cluster's members
+    std::string committed{};  // "by 0.300000s", or "no: replaced"
 };
+
+// Notes the fate of each change with the index of this event's entry, which is committed. A Raft
+// may never report the members of a committed change: it may fail on them, or see no difference.
+void settle(std::vector<MemberChange>& changes, const sim::Record& event) {
+    for (MemberChange& change : changes) {
+        if (change.appended->a != event.a || !change.committed.empty()) continue;
+        change.committed = change.appended->term == event.term
+                               ? "by " + time_with_six_decimals(event.time)
+                               : "no: replaced";
+    }
+}
 
 // Returns the changes of members that were appended up to the time of the event `last`, with when
 // each was first used and committed. Entries before the administrator's first request hold only the
@@ -35,6 +46,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
         // One call may commit a change, break a rule, and only then report the new members.
         if (last == 0 || event.time > trace.records[last - 1].time) break;
         was_asked = was_asked || has_kind(event, requested);
+        if (has_kind(event, applied)) settle(changes, event);
         // In the three kinds of events below, `a` and `term` are the index and the term of an
         // entry. `configured` says that a server uses its members, and `members` that they are
         // committed.
@@ -53,7 +65,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             change->first_use = name_of(event.node) + " at " + time_with_six_decimals(event.time);
         } else if (has_kind(event, members)) {
             change->members = trace.text_of(event.seq);
-            change->committed = "by " + time_with_six_decimals(event.time);
+            settle(changes, event);
         }
     }
     std::erase_if(changes, [](const MemberChange& change) { return !change.was_asked; });
@@ -73,11 +85,11 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
     for (const MemberChange& change :
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *change.appended;
-        table += fmt::format(
-            "|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, raft::Term{entry.term},
-            change.members.empty() ? "not reported yet" : markdown_escaped(change.members),
-            name_of(entry.node), time_with_six_decimals(entry.time), change.first_use,
-            change.committed);
+        table +=
+            fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, raft::Term{entry.term},
+                        change.members.empty() ? "not reported" : markdown_escaped(change.members),
+                        name_of(entry.node), time_with_six_decimals(entry.time), change.first_use,
+                        change.committed);
     }
     return table;
 }

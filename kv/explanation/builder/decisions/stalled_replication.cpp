@@ -95,8 +95,8 @@ class FollowerExchange {
         if (fetch == 0 || !stall_.lacks(useful)) return;
         stall_.blame(
             run_.on_arrival(fetch)
-                .add(" Its log {0.log}, but it never sent entry {1.index}, although {1.peer} asked "
-                     "{2.times} more.",
+                .add(" Its log {0.log}, but it never sent entry {1.index}, although "
+                     "{1.peer}'s request arrived {2.times} more.",
                      {run_.state(leader_, fetch), run_.never(useful, fetch),
                       run_.count(replies(), fetch)})
                 .with_rule("A correct leader answers with the next entries, or with its snapshot.")
@@ -175,7 +175,7 @@ class FollowerExchange {
                           {run_.cite(sent), run_.cite(delivery_or_drop)});
         statement.add(
             " In this term, it had no acknowledgment of entry {0.index}, but did not send it to "
-            "{0.peer}, then or in the next {0.span}, in which {0.peer} answered {1.times}.",
+            "{0.peer}, then or in the next {0.span}, in which it heard from {0.peer} {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
         // index_at_least(1) leaves out heartbeats that name no entry.
@@ -238,7 +238,7 @@ class FollowerExchange {
         stall_.blame(
             run_.on_arrival(rejection)
                 .add(" {0.node}'s log {0.log}, but {1.node} next sent {1.message}. It never went "
-                     "back far enough, and was rejected {2.times} more.",
+                     "back far enough, and received a rejection {2.times} more.",
                      {run_.state(follower_, rejection), run_.cite(next_probe),
                       run_.count(replies().with_answer(no), rejection),
                       run_.never(earlier_appends, rejection)})

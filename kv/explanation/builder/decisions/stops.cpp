@@ -38,6 +38,23 @@ Seq last_request(const TraceQueries& run, Seq until) {
     });
 }
 
+// Returns the event in which a leader appended the next change of members in the server's log,
+// after the one that the server uses. Returns 0 if the log has none.
+Seq next_change_in_log(const TraceQueries& run, const Record& event) {
+    const auto changes = [](NodeId server) {
+        return does(server, TraceKind::appended).labeled(raft::EntryKind::configuration);
+    };
+    const Seq in_use = run.last(does(event.node, TraceKind::configured), event.seq);
+    const EventPattern later = changes(event.node).index_at_least(run[in_use].a + 1);
+    const ServerView server = run.index().server(event.node, event.seq);
+    for (Seq seq = run.first(later, 0); seq != 0; seq = run.first(later, seq)) {
+        const Record& change = run[seq];
+        if (server.term_at({change.a}) == raft::Term{change.term})
+            return run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
+    }
+    return 0;
+}
+
 // Adds rare events in the server's past, such as a restart, to the statement, because a panic often
 // goes back to one.
 void add_background(const TraceQueries& run, const Record& event, Statement& statement) {
@@ -58,6 +75,11 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sta
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
     statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
+    if (const Seq change = next_change_in_log(run, event); change != 0)
+        statement.add(
+            " The next change of members in its log was entry {0.index}, which {0.node} had "
+            "appended at {0.time}.",
+            {run.cite(change)});
 }
 
 // Describes a server that panicked or exited while it started. After a crash, the statement adds

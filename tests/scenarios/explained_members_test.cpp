@@ -1,0 +1,51 @@
+// A report says what became of each change of members, and which one a failing server had next.
+#include <gtest/gtest.h>
+
+#include "kv/observe/offline.hpp"
+#include "kv/trace_schema.hpp"
+#include "scenarios/failure/report/sections.hpp"
+#include "tests/scenarios/explained_run.hpp"
+#include "tests/scenarios/play.hpp"
+
+namespace whitewater::scenarios::explained_members_test {
+namespace {
+
+using ::testing::IsSubstring;
+
+sim::Trace trace_of(const std::string& steps) {
+    return explained(scenario_of("nodes 3\nspares 1\nliveness off\nelect n1\n" + steps), 1).trace;
+}
+
+TEST(MemberTable, TellsACommittedChangeFromAReplacedOneIfTheRaftReportsNoMembers) {
+    RecordedRun run;
+    run.trace = trace_of(
+        "wait 100ms\nisolate n1\nremove n3 for 10ms\nelect n2\nheal\nwait 1s\n"
+        "add n4 as learner\nwait 1s\n");
+    for (sim::Record& event : run.trace.records)
+        if (has_kind(event, kv::TraceKind::members)) event.kind = sim::Kind::timer_fired;
+    const std::string table = member_table(run, run.trace.records.size());
+    EXPECT_PRED_FORMAT2(IsSubstring, "|no: replaced|\n|3 (term 2)|", table);
+    EXPECT_PRED_FORMAT2(IsSubstring, "s|by ", table);
+}
+
+TEST(Panic, NamesTheChangeOfMembersThatTheServerDidNotUseYet) {
+    sim::Trace trace = trace_of("add n4 as learner\nwait 1s\n");
+    while (!has_kind(trace.records.back(), kv::TraceKind::configured) ||
+           trace.records.back().node != node(2))
+        trace.records.pop_back();
+    trace.records.pop_back();
+    trace.findings = {{.verdict = "safety",
+                       .name = "exit",
+                       .sentence = "panic",
+                       .at = trace.records.back().time,
+                       .event = trace.records.size(),
+                       .servers = {node(2)}}};
+    const kv::OfflineJudgement offline = kv::judge_offline(trace);
+    const linearizability::Verdict verdict = linearizability::check(offline.history);
+    const ExplainedRun run{"", trace, kv::explain(trace, {offline.findings, verdict}), {}};
+    EXPECT_PRED_FORMAT2(IsSubstring, "The next change of members in its log was entry 2, which n1",
+                        run.text());
+}
+
+}  // namespace
+}  // namespace whitewater::scenarios::explained_members_test
