@@ -1,7 +1,7 @@
 // Tests that Investigate's diagram alone shows the cause of a failure, and stays legible.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import {
@@ -106,6 +106,42 @@ test('a crash between a promise and the harm is named', async () => {
   const { page, close } = await open(chrome, pageOfRun('two_leaders'));
   assertShown(await textsOf(page), /^crash n3 losing \(line 13\): brings down n3$/);
   await close();
+});
+
+// Returns the diagram's texts if the explanation lists only the last message that n3 gets.
+async function textsAroundArrival(name, steps) {
+  const trace = join(out, `${name}.trace`);
+  writeFileSync(join(out, `${name}.scenario`), `nodes 3\nliveness off\nelect n1\n${steps}expect leaders = 2\n`);
+  spawnSync(whitewater, ['run', join(out, `${name}.scenario`), '--trace', trace]);
+  const report = JSON.parse(reportOf(trace));
+  const first = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
+  report.cause = await first.page.evaluate(() => window.whitewater.app.model.run.kinds.byNode('deliver')(3).at(-1));
+  await first.close();
+  report.opening.evidence = [report.cause];
+  const { page, close } = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
+  const texts = await textsOf(page);
+  await close();
+  return texts;
+}
+
+test('a fault is named only while the server lacks what it kept away', async () => {
+  const missed = 'drop append_entries from all to n3\nc1 put x 1 via n1 -> ok\n';
+  const lacking = await textsAroundArrival('lacks_entry', `${missed}transfer leadership to n2\nwait 20ms\n`);
+  assertShown(lacking, /: drops n\d’s append entries; n3 lacks entry \d$/, /^term 2, entry \d$/);
+  assertShown(await textsAroundArrival('caught_up', `${missed}heal\nwait 1s\n`), /^No fault is linked/);
+});
+
+test('a slow state machine is named only while an entry waits for it', async () => {
+  const steps = (time) => `apply n3 slow by 300ms\nc1 put x 1 via n1 -> ok\nwait ${time}\n`;
+  assertShown(await textsAroundArrival('applying', steps('200ms')), /\(line 4\): holds up n3’s state machine$/);
+  assertShown(await textsAroundArrival('applied', steps('2s')), /^No fault is linked/);
+});
+
+test('a crash is named only until the server has committed something new', async () => {
+  const restart = 'c1 put x 1 via n1 -> ok\nwait 200ms\ncrash n3\nrestart n3\nwait 200ms\n';
+  assertShown(await textsAroundArrival('restarted', restart), /\(line 6\): brings down n3$/);
+  assertShown(await textsAroundArrival('went_on', `${restart}c1 put x 2 via n1 -> ok\nwait 200ms\n`),
+    /^No fault is linked/);
 });
 
 test('the rest is dimmed until the user asks for it, and the address remembers that', async () => {

@@ -17,6 +17,7 @@ export class Messages {
   private readonly inFlightLists: Seq[][] = [[]];
   private readonly append = this.names.label('message', 'append_entries');
   private readonly emptyAppend: number;
+  private usualTransitTime: number | undefined;
 
   constructor(
     private readonly events: Events, private readonly names: Names, private readonly kinds: Kinds,
@@ -75,12 +76,12 @@ export class Messages {
     return this.events.time[end] - this.events.time[this.events.msg[end]];
   }
 
-  // Returns true if a message took several times as long as the median of a sample.
-  isLate(end: Seq): boolean {
+  // Returns true if this time in flight is several times as long as the median of a sample.
+  isLate(transitTime: number): boolean {
     const deliveries = this.kinds.of('deliver');
-    const sample = Float64Array.from({ length: 101 }, (_, i) =>
-      this.transitTime(deliveries[Math.floor((i * deliveries.length) / 101)]));
-    return this.transitTime(end) > 4 * sample.sort()[50];
+    this.usualTransitTime ??= Float64Array.from({ length: 101 }, (_, i) =>
+      this.transitTime(deliveries[Math.floor((i * deliveries.length) / 101)])).sort()[50];
+    return transitTime > 4 * this.usualTransitTime;
   }
 
   // Returns what a reply says, such as "granted", or undefined if the trace doesn't know.

@@ -384,7 +384,9 @@ function drawViolations(picture: Picture, dimPen: Pen): void {
     });
     point(picture, seq, x, layout.bottom - 8);
     const style = { color: theme.violation, size: isMain ? 12 : 10, weight: isMain ? 700 : 400 };
-    const words = `! ${name.replaceAll('_', ' ')}`;
+    // A check's name says what should hold, so "! persisted before sent" would read as praise.
+    const isCheck = !isMain || model.report.findings[0]?.severity;
+    const words = `! ${isCheck ? 'violates ' : ''}${name.replaceAll('_', ' ')}`;
     const width = pen.measure(words, style);
     // The main text is to the left of its line, because later events are grayed out.
     const isBefore = isMain ? x - width - 12 > layout.left : x + 6 + width > layout.width - 4;

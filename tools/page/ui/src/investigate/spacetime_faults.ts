@@ -49,7 +49,7 @@ function drawFault(picture: Picture, space: LabelSpace, fault: Fault): boolean {
 // Draws a dotted line between neighboring lanes for as long as a partition separates them.
 export function drawPartitions(picture: Picture, dimPen: Pen): void {
   const { model, theme, layout, first, last } = picture;
-  const { axis, run, servers } = model;
+  const { run, servers } = model;
   const partitions = run.faults.between(first, last).filter(({ kind }) => kind === 'partition');
   if (partitions.length > most) return;
   for (const partition of partitions)
@@ -58,8 +58,8 @@ export function drawPartitions(picture: Picture, dimPen: Pen): void {
       if (end < first) continue;
       const lane = layout.lanes.get(servers[row])!;
       const y = lane.y - lane.height / 2;
-      const x1 = Math.max(layout.left, layout.x(axis.position(partition.on)));
-      const x2 = Math.min(layout.width, layout.x(axis.position(Math.min(end, run.last))));
+      const x1 = Math.max(layout.left, xOf(picture, partition.on));
+      const x2 = Math.min(layout.width, xOf(picture, Math.min(end, run.last)));
       const pen = model.spotlight.has(partition) ? picture.pen : dimPen;
       pen.line(x1, y, x2, y, { stroke: theme.fault, width: 1.5, dash: [3, 4] });
     }

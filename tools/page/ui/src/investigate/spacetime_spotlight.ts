@@ -7,8 +7,8 @@ import { boxFor, drawBox, placeBox } from './callouts.js';
 import { type Picture, point, xOf } from './drawing.js';
 import { extentOf } from './spacetime_faults.js';
 import { barOf } from './spacetime_inputs.js';
-import type { Influence } from './spotlight_faults.js';
 import { eventLabels, faultLabel, type Label } from './spotlight_labels.js';
+import type { Influence } from './spotlight_messages.js';
 
 // Reserves room for the labels, so that other text avoids them. Returns a function that draws.
 export function planSpotlight(picture: Picture): () => void {

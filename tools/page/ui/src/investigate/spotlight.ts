@@ -6,12 +6,14 @@ import type { Operation } from '../engine/operations.js';
 import type { Report } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
-import { type Influence, influencesOn } from './spotlight_faults.js';
+import { influencesOn } from './spotlight_faults.js';
+import type { Influence } from './spotlight_messages.js';
 
 export class Spotlight {
   readonly events: Seq[]; // numbered from 1, like the list in the Explain tab
   readonly isEmpty: boolean;
   readonly decisive: Seq; // the wrong decision or, if none is known, the symptom
+  readonly end: Seq; // the harm or the last event; nothing later can have caused either
   readonly server: number; // of the decisive event; 0: the explanation names no cause
   readonly arrivals: Seq[]; // the delivery or loss of each message
   readonly operations: Operation[];
@@ -25,9 +27,11 @@ export class Spotlight {
     this.isEmpty = events.length === 0;
     this.decisive = [report.cause, verdictEvent].find((seq) => events.includes(seq)) ??
       events.at(-1) ?? 0;
+    this.end = Math.max(verdictEvent, ...events);
     const isCause = report.opening?.gist && this.decisive === report.cause;
     this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
-    this.arrivals = distinct(events.map((seq) => this.arrivalBehind(seq)));
+    this.arrivals =
+      distinct([...events.map((seq) => this.arrivalOf(seq)), this.inputBehind(this.decisive)]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
     const writes =
@@ -35,11 +39,10 @@ export class Spotlight {
     this.operations = distinct([...[...events, verdictEvent].map((seq) => op[seq]), ...writes])
       .flatMap((id) => run.operations.of(id) ?? []);
     this.faults = influencesOn(run, this);
-    // An arrival lies just before its reaction, unless only the sending is listed.
     this.anchors = distinct([
-      ...events, ...this.arrivals.flatMap((end) => [msg[end], end > events.at(-1)! ? end : 0]),
+      ...events, ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
       ...this.operations.map(({ invoke }) => invoke),
-      ...this.faults.flatMap(({ fault, seq }) => [fault.on, seq]),
+      ...this.faults.map(({ fault, seq }) => seq || fault.on),
     ]);
   }
 
@@ -51,12 +54,29 @@ export class Spotlight {
     return !this.isEmpty && this.anchors[0] <= last && this.anchors.at(-1)! >= first;
   }
 
+  // Returns true if a listed event follows the arrival at the same instant, and so shows its place.
+  private isBeforeReaction(end: Seq): boolean {
+    const { time } = this.run.trace.events;
+    return this.events.some((seq) => seq >= end && time[seq] === time[end]);
+  }
+
   // Returns the delivery or loss of the message that an event is about or reacts to, or 0.
-  private arrivalBehind(seq: Seq): Seq {
+  private arrivalOf(seq: Seq): Seq {
     const { run } = this;
     if (run.kindName(seq) === 'send') return run.messages.end[seq];
     const isArrival = (event: Seq) => ['deliver', 'drop'].includes(run.kindName(event));
     return [seq, run.trace.events.cause[seq]].find((event) => event > 0 && isArrival(event)) ?? 0;
+  }
+
+  // Returns the delivery that led to a server's event, even if a write lies between them, or 0.
+  private inputBehind(seq: Seq): Seq {
+    const { cause, node } = this.run.trace.events;
+    for (let event = seq; isServer(node[event]) && node[event] === node[seq]; event = cause[event]) {
+      const kind = this.run.kindName(event);
+      if (kind === 'deliver') return event;
+      if (kind === 'timer_fired' || kind === 'boot') break;
+    }
+    return 0;
   }
 }
 

@@ -7,7 +7,7 @@ import { failureTitle } from '../engine/verdict.js';
 import { eventText, messageText, operationText, outcomeText } from '../engine/words.js';
 import { headingOf } from '../panels/explanation.js';
 import type { Model } from './model.js';
-import type { Influence } from './spotlight_faults.js';
+import type { Influence } from './spotlight_messages.js';
 
 export interface Label {
   seq: Seq;
@@ -26,15 +26,19 @@ export function eventLabels({ run, report, spotlight, verdictEvent }: Model): La
     : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
   const unlisted = [
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
-    ...arrivals.filter((end) => remarksOn(run, end).length > 0),
+    ...arrivals.filter((end) =>
+      end < decisive || (end <= spotlight.end && remarksOn(run, end).length > 0)),
   ];
+  const lacksFault = spotlight.faults.length === 0 && run.faults.between(1, decisive).length > 0;
   const seqs = [...new Set([decisive, ...events, ...unlisted])];
   return seqs.filter((seq) => seq > 0 && !run.faults.at(seq)).map((seq) => ({
     seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
     tone: seq === decisive || seq === harm ? 'bad' : 'accent',
     lines: [
-      shortText(run, seq), seq === decisive && server !== 0 ? headingOf(report.opening!) : '',
-      remarksOn(run, seq).join(', '), seq === harm ? failureTitle(report) : '',
+      shortText(run, seq), contentsOf(run, seq), remarksOn(run, seq).join(', '),
+      seq === decisive && server !== 0 ? headingOf(report.opening!) : '',
+      seq === harm ? failureTitle(report) : '',
+      seq === decisive && lacksFault ? 'No fault is linked to these events' : '',
     ].filter(Boolean),
   }));
 }
@@ -64,6 +68,18 @@ function shortText(run: Run, seq: Seq): string {
   return eventText(run, seq);
 }
 
+// Returns what a message between servers says, such as "term 2, accepted, entry 5".
+function contentsOf(run: Run, seq: Seq): string {
+  const { a: index, msg, op, term } = run.trace.events;
+  const send = run.kindName(seq) === 'send' ? seq : msg[seq];
+  if (send === 0 || op[send] !== 0 || term[send] === 0) return '';
+  const commit = run.details.number(send, 'commit');
+  return [
+    `term ${term[send]}`, run.messages.outcome(send), index[send] > 0 && `entry ${index[send]}`,
+    commit && `commit index ${commit}`,
+  ].filter(Boolean).join(', ');
+}
+
 // Returns what is unusual about a delivery, or the entry that an acknowledged write became.
 function remarksOn(run: Run, seq: Seq): string[] {
   const { a: index, b: copy, node, op, term } = run.trace.events;
@@ -73,8 +89,9 @@ function remarksOn(run: Run, seq: Seq): string[] {
   if (kind !== 'deliver') return [];
   // Messages about an operation use `term` for something else.
   const isOld = op[seq] === 0 && term[seq] > 0 && term[seq] < run.value(node[seq], 'term', seq - 1);
+  const transitTime = run.messages.transitTime(seq);
   return [
-    run.messages.isLate(seq) && `late: it took ${formatDuration(run.messages.transitTime(seq))}`,
+    run.messages.isLate(transitTime) && `late: it took ${formatDuration(transitTime)}`,
     copy[seq] > 0 && 'a duplicate',
     isOld && `from the earlier term ${term[seq]}`,
   ].filter((remark) => remark !== false);
