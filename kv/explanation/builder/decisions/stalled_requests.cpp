@@ -59,11 +59,6 @@ void find_unserved_client(StalledCluster& stall, const Record& election, Access 
             .with_summary(
                 "The leader {0.node} never gave up a transfer of its leadership, and did not serve "
                 "a request from {0.peer}.");
-    // Most Rafts don't report their transfers, but the trace has the request.
-    const Seq asked =
-        run.last(does(nobody, TraceKind::requested).labeled(RequestKind::transfer), arrival);
-    if (transfer == 0 && refusal != 0 && asked > election.seq)
-        statement.add(" At {0.time}, the administrator had asked for {0.text}.", {run.cite(asked)});
     const CitedFact unserved =
         run.never(for_request(sends(leader, reply).with_answer(yes)), arrival);
     const EventPattern proposes = for_request(does(leader, TraceKind::proposed));
