@@ -108,14 +108,14 @@ test('a crash between a promise and the harm is named', async () => {
   await close();
 });
 
-// Returns the diagram's texts if the explanation lists only the last message that n3 gets.
-async function textsAroundArrival(name, steps) {
+// Returns the diagram's texts if the explanation lists only the last event of this kind at n3.
+async function textsAround(kind, name, steps) {
   const trace = join(out, `${name}.trace`);
   writeFileSync(join(out, `${name}.scenario`), `nodes 3\nliveness off\nelect n1\n${steps}expect leaders = 2\n`);
   spawnSync(whitewater, ['run', join(out, `${name}.scenario`), '--trace', trace]);
   const report = JSON.parse(reportOf(trace));
   const first = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
-  report.cause = await first.page.evaluate(() => window.whitewater.app.model.run.kinds.byNode('deliver')(3).at(-1));
+  report.cause = await first.page.evaluate((one) => window.whitewater.app.model.run.kinds.byNode(one)(3).at(-1), kind);
   await first.close();
   report.opening.evidence = [report.cause];
   const { page, close } = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
@@ -126,21 +126,22 @@ async function textsAroundArrival(name, steps) {
 
 test('a fault is named only while the server lacks what it kept away', async () => {
   const missed = 'drop append_entries from all to n3\nc1 put x 1 via n1 -> ok\n';
-  const lacking = await textsAroundArrival('lacks_entry', `${missed}transfer leadership to n2\nwait 20ms\n`);
+  const lacking = await textsAround('deliver', 'lacks_entry', `${missed}transfer leadership to n2\nwait 20ms\n`);
   assertShown(lacking, /: drops n\d’s append entries; n3 lacks entry \d$/, /^term 2, entry \d$/);
-  assertShown(await textsAroundArrival('caught_up', `${missed}heal\nwait 1s\n`), /^No fault is linked/);
+  assertShown(await textsAround('deliver', 'caught_up', `${missed}heal\nwait 1s\n`), /^No fault is linked/);
 });
 
-test('a slow state machine is named only while an entry waits for it', async () => {
-  const steps = (time) => `apply n3 slow by 300ms\nc1 put x 1 via n1 -> ok\nwait ${time}\n`;
-  assertShown(await textsAroundArrival('applying', steps('200ms')), /\(line 4\): holds up n3’s state machine$/);
-  assertShown(await textsAroundArrival('applied', steps('2s')), /^No fault is linked/);
+test('a slow state machine is named only while an entry waits for it, and not for a message', async () => {
+  const steps = (time) => `apply n3 slow by 300ms\nelect n3\nc1 put x 1 via n3\nwait ${time}\n`;
+  assertShown(await textsAround('timer_fired', 'applying', steps('200ms')), /\(line 4\): holds up n3’s state machine$/);
+  assertShown(await textsAround('deliver', 'receiving', steps('200ms')), /^No fault is linked/);
+  assertShown(await textsAround('timer_fired', 'applied', steps('2s')), /^No fault is linked/);
 });
 
-test('a crash is named only until the server has committed something new', async () => {
+test('a crash is named only until the server has committed something in a later term', async () => {
   const restart = 'c1 put x 1 via n1 -> ok\nwait 200ms\ncrash n3\nrestart n3\nwait 200ms\n';
-  assertShown(await textsAroundArrival('restarted', restart), /\(line 6\): brings down n3$/);
-  assertShown(await textsAroundArrival('went_on', `${restart}c1 put x 2 via n1 -> ok\nwait 200ms\n`),
+  assertShown(await textsAround('deliver', 'restarted', restart), /\(line 6\): brings down n3$/);
+  assertShown(await textsAround('deliver', 'went_on', `${restart}elect n2\nc1 put x 2 via n2 -> ok\nwait 200ms\n`),
     /^No fault is linked/);
 });
 

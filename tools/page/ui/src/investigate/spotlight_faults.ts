@@ -21,6 +21,9 @@ const afterCrash = ['crash', 'boot', 'recovered', 'disk_lost', 'file_lost'];
 const slowed: Record<string, [string, string]> = {
   apply_slow: ['commit', 'state machine'], disk_slow: ['sync_begun', 'write'],
 };
+// A vote or a reply doesn't depend on the state machine. A panic may come with the timer at which
+// the server gets to apply an entry.
+const needingStateMachine = ['read_served', 'apply', 'configured', 'timer_fired'];
 
 // Returns the faults that the explanation lists, and then the others with the closest link to it.
 export function influencesOn(run: Run, evidence: Evidence): Influence[] {
@@ -51,19 +54,22 @@ function crashes(run: Run, { events, decisive }: Evidence): Influence[] {
   return after ? [...before, ...faultBehind(run, after, 'brings down')] : before;
 }
 
-// Returns the server's last crash, if its commit index hasn't got further than before by `seq`.
+// Returns the server's last crash, if its term or its commit index hasn't risen since then.
 function recentCrash(run: Run, seq: Seq): Influence[] {
   const server = run.trace.events.node[seq];
-  return lastCrashOf(run, server, seq).filter(({ seq: crash }) =>
-    run.value(server, 'committed', seq - 1) <= run.value(server, 'committed', crash - 1));
+  return lastCrashOf(run, server, seq).filter(({ seq: crash }) => ['term', 'committed']
+    .some((field) => run.value(server, field, seq - 1) <= run.value(server, field, crash - 1)));
 }
 
-// Returns the faults that keep a write or a committed entry of the server waiting at `seq`.
+// Returns the faults that keep a write or a committed entry of the server waiting at `seq`, the
+// slowest first.
 function slowing(run: Run, seq: Seq): Influence[] {
   const { node, time } = run.trace.events;
   const server = node[seq];
-  return run.faults.activeAt(seq).flatMap((fault) => {
-    if (!slowed[fault.kind] || !fault.nodes.includes(server)) return [];
+  const faults = run.faults.activeAt(seq)
+    .filter(({ kind, nodes }) => slowed[kind] && nodes.includes(server))
+    .filter(({ kind }) => kind !== 'apply_slow' || needingStateMachine.includes(run.kindName(seq)));
+  return faults.sort((one, other) => other.by - one.by).flatMap((fault) => {
     const [kind, part] = slowed[fault.kind];
     const start = lastUpTo(run.kinds.byNode(kind)(server), seq - 1);
     const waited = time[seq] - time[start];
