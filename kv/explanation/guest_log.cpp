@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t max_lines = 8;
 
 // Returns true if the event's text is log output. Other events use their text for a path, a
-// message, a value, or a configuration.
+// message, a value, a place in the code, or a configuration.
 bool may_have_lines(const Record& event) {
     if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
     if (event.kind == sim::Kind::file_damaged) return false;
     if (event.kind == sim::Kind::file_error) return is_file_sync(event);
     return is_node(event.node) && event.kind != sim::Kind::send &&
-           !has_kind(event, TraceKind::observed) &&
+           !has_kind(event, TraceKind::observed) && !has_kind(event, TraceKind::stalled) &&
            event.kind != static_cast<sim::Kind>(TraceKind::configured);
 }
 

@@ -143,7 +143,7 @@ void Checkers::one_change_at_a_time(const ObservedServer& s, EntryId entry, Entr
         return details({"not_committed", {s.self}, {before}},
                        "{} began the configuration '{}' before the one in entry {} was committed.",
                        s.self, describe(s.configuration), before)
-            .with_danger("Three configurations are now in use.");
+            .with_danger("Three configurations may now be in use.");
     });
 }
 

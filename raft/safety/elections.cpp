@@ -136,6 +136,11 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
                        earlier != nullptr && earlier->leader == s.self && has_kept_its_term(s)}};
     report_with(Check::quorum_recount, facts, [&] {
         const Configuration& members = counted_by(s);
+        if (has_voted_for_other && is_majority_for(s, votes | self))
+            return details({"votes", {s.self}},
+                           "{} became leader of term {} with a majority that needs its own vote, "
+                           "although it had given that vote to {}.",
+                           s.self, s.term, s.vote.candidate);
         return details({"votes", {s.self}},
                        "{} became leader of term {} without a majority: of the voters {}, {} had "
                        "given it a durable vote in that term.",
@@ -217,8 +222,8 @@ void Checkers::keeps_saved_vote(const ObservedServer& s, CastVote written) {
                       {FindingFact::vote_is_for_winner, is_for_winner(written)}};
     report_with(Check::keeps_saved_vote, facts, [&] {
         return details({written.candidate == nobody ? "erased" : "changed", {s.self}},
-                       "{} saved {} in term {}, although it had saved {} in that term.", s.self,
-                       vote_for(written.candidate), written.term, vote_for(s.written_vote))
+                       "{} began to save {} in term {}, although it had saved {} in that term.",
+                       s.self, vote_for(written.candidate), written.term, vote_for(s.written_vote))
             .with_danger("It may now help to elect a second leader.");
     });
 }

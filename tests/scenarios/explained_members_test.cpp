@@ -1,4 +1,4 @@
-// A report says what became of each change of members, and which one a failing server had next.
+// A report says what became of each change of members, and which one a failing server had last.
 #include <gtest/gtest.h>
 
 #include "kv/observe/offline.hpp"
@@ -43,7 +43,7 @@ TEST(Panic, NamesTheChangeOfMembersThatTheServerDidNotUseYet) {
     const kv::OfflineJudgement offline = kv::judge_offline(trace);
     const linearizability::Verdict verdict = linearizability::check(offline.history);
     const ExplainedRun run{"", trace, kv::explain(trace, {offline.findings, verdict}), {}};
-    EXPECT_PRED_FORMAT2(IsSubstring, "The next change of members in its log was entry 2, which n1",
+    EXPECT_PRED_FORMAT2(IsSubstring, "The last change of members in its log was entry 2, which n1",
                         run.text());
 }
 

@@ -58,6 +58,7 @@ std::string words_of(const Step& step) {
     for (const Claim& claim : step.claims)
         if (const auto* taken = std::get_if<ScenarioStepClaim>(&claim)) scenario.push_back(*taken);
     std::string text;
+    std::optional<Time> time;  // of the last event in `text`
     std::vector<bool> is_written(step.claims.size());
     for (std::size_t i = 0; i < step.claims.size(); ++i) {
         if (is_written[i] || std::holds_alternative<ScenarioStepClaim>(step.claims[i])) continue;
@@ -74,6 +75,12 @@ std::string words_of(const Step& step) {
         const std::string words = is_direct ? sentence_after(scenario.back(), *event)
                                             : words_for_all(nodes, step.claims[i]);
         if (!text.empty() && !words.empty()) text += " ";
+        // A report puts one time before a step, which may have an append and its later answer.
+        if (event != nullptr && !words.empty()) {
+            if (time && *time != event->record.time)
+                text += fmt::format("At {}: ", to_text(event->record.time));
+            time = event->record.time;
+        }
         text += words;
     }
     if (scenario.empty()) return text;

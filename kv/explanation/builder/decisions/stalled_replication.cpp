@@ -140,7 +140,7 @@ class FollowerExchange {
                 .with_rule("A correct leader keeps sending to every member (§3.5).")
                 .with_summary(
                     "The leader {0.node} sent {0.peer} neither entries nor a heartbeat for "
-                    "{0.span}, although {0.peer} was behind."));
+                    "{0.span} after the marked event, although {0.peer} was behind."));
     }
 
     // Blames a leader that never sends the entry `needed`, the first that the follower hasn't
@@ -161,11 +161,16 @@ class FollowerExchange {
         const Seq available = run_[appended].a == needed ? appended : election_.seq;
         const Seq progress =
             run_.first(replies().with_answer(yes).index_at_least(needed - 1), election_.seq);
+        // After a snapshot, a correct leader sends nothing until it learns the outcome or times
+        // out.
+        const bool is_snapshot = sends(leader_, install_snapshot).matches(run_.trace(), run_[sent]);
+        const Seq end_of_wait = is_snapshot ? stall_.middle : 0;
         // The leader should have sent the entry, at the latest, on its first reply after all these.
         // `progress`, which acknowledges the preceding entry, may itself be that reply. So it alone
         // gets no + 1.
         const Seq reply = run_.first(
-            replies(), std::max({sent + 1, delivery_or_drop + 1, available + 1, progress}) - 1);
+            replies(),
+            std::max({sent + 1, delivery_or_drop + 1, available + 1, progress, end_of_wait}) - 1);
         if (reply == 0) return;
         Statement statement = run_.on_arrival(reply);
         if (delivery_or_drop != 0)
@@ -174,8 +179,9 @@ class FollowerExchange {
                               : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
                           {run_.cite(sent), run_.cite(delivery_or_drop)});
         statement.add(
-            " In this term, it had no acknowledgment of entry {0.index}, but did not send it to "
-            "{0.peer}, then or in the next {0.span}, in which it heard from {0.peer} {1.times}.",
+            " In this term, it had no acknowledgment of entry {0.index} or a later one, but sent "
+            "{0.peer} none of those, then or in the next {0.span}, in which a reply "
+            "arrived {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
         // index_at_least(1) leaves out heartbeats that name no entry.

@@ -38,21 +38,17 @@ Seq last_request(const TraceQueries& run, Seq until) {
     });
 }
 
-// Returns the event in which a leader appended the next change of members in the server's log,
-// after the one that the server uses. Returns 0 if the log has none.
-Seq next_change_in_log(const TraceQueries& run, const Record& event) {
+// Returns the event in which a leader appended the last change of members in the server's log.
+// Returns 0 if the log has none, or if the server already uses that one.
+Seq unused_change_in_log(const TraceQueries& run, const Record& event) {
     const auto changes = [](NodeId server) {
         return does(server, TraceKind::appended).labeled(raft::EntryKind::configuration);
     };
-    const Seq in_use = run.last(does(event.node, TraceKind::configured), event.seq);
-    const EventPattern later = changes(event.node).index_at_least(run[in_use].a + 1);
+    const Record& change = run[run.last(changes(event.node), event.seq)];
+    const Record& in_use = run[run.last(does(event.node, TraceKind::configured), event.seq)];
     const ServerView server = run.index().server(event.node, event.seq);
-    for (Seq seq = run.first(later, 0); seq != 0; seq = run.first(later, seq)) {
-        const Record& change = run[seq];
-        if (server.term_at({change.a}) == raft::Term{change.term})
-            return run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
-    }
-    return 0;
+    if (change.a <= in_use.a || server.term_at({change.a}) != raft::Term{change.term}) return 0;
+    return run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
 }
 
 // Adds rare events in the server's past, such as a restart, to the statement, because a panic often
@@ -74,12 +70,14 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sta
         statement.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
-    statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
-    if (const Seq change = next_change_in_log(run, event); change != 0)
+    // The Raft may have ignored the last request, so an entry says more.
+    if (const Seq change = unused_change_in_log(run, event); change != 0)
         statement.add(
-            " The next change of members in its log was entry {0.index}, which {0.node} had "
+            " The last change of members in its log was entry {0.index}, which {0.node} had "
             "appended at {0.time}.",
             {run.cite(change)});
+    else
+        statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 
 // Describes a server that panicked or exited while it started. After a crash, the statement adds

@@ -110,6 +110,17 @@ TEST(ElectionHabits, ACandidateMayLeadInMemoryIfItsMessagesWaitForItsVote) {
     }
 }
 
+TEST(ElectionHabits, ACandidateThatHasGivenItsVoteAwayIsToldSo) {
+    CheckerHarness h;
+    h.term(n1, 1);
+    h.role(n1, Role::candidate);
+    h.voted(n1, n3);
+    h.sync(n1);
+    h.vote_for(n1, n2);
+    h.role(n1, Role::leader);
+    EXPECT_TRUE(h.reports(Check::quorum_recount, {"it had given that vote to n3"}));
+}
+
 TEST(ElectionHabits, ALeaderThatNobodyHeardLeavesItsTermFree) {
     EarlyLeader h;
     h.crash(n1);
