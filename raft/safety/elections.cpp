@@ -222,8 +222,8 @@ void Checkers::keeps_saved_vote(const ObservedServer& s, CastVote written) {
                       {FindingFact::vote_is_for_winner, is_for_winner(written)}};
     report_with(Check::keeps_saved_vote, facts, [&] {
         return details({written.candidate == nobody ? "erased" : "changed", {s.self}},
-                       "{} began to save {} in term {}, although it had saved {} in that term.",
-                       s.self, vote_for(written.candidate), written.term, vote_for(s.written_vote))
+                       "{} began to save term {} with {}, although it had saved {} in that term.",
+                       s.self, written.term, vote_for(written.candidate), vote_for(s.written_vote))
             .with_danger("It may now help to elect a second leader.");
     });
 }
