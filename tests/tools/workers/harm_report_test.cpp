@@ -1,6 +1,6 @@
 // Tests which run a report describes after the search for harm.
 #include "tests/tools/guests/support.hpp"
-#include "tools/whitewater/campaign/failure/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 
 namespace whitewater::tools::harm_report_test {
