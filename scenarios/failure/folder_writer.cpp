@@ -230,11 +230,11 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         note = printable(fmt::format("In another run, the same violation leads to {}: {}{}",
                                      harm->finding.id, harm->finding.sentence, cutoff));
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
-        // describes the run with the harm, unless the harm doesn't go back to that rule.
+        // describes the run with the harm, unless that may have another bug.
         harm_context.rule_id = shrunk.finding.id;
         harm_context.scenario_file = "harm.scenario";
         context.harm_note = note;
-        if (begins_with_violation_of(run->explanation, shrunk.finding))
+        if (search.continues_failure && begins_with_violation_of(run->explanation, shrunk.finding))
             report = report_of(*run, harm_context);
     }
     return save_shrunk(folder, shrunk, context, report) &&

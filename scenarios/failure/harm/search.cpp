@@ -107,7 +107,7 @@ class HarmSearch {
     // with a broken rule. The third looks for further such runs, because not every breach can do
     // harm.
     HarmSearchResult search() {
-        try_all(input_.failing, {});
+        try_all(input_.failing, {.continues_failure = true});
         for (std::uint64_t round = 0; !is_over() && round < input_.most_runs; ++round) {
             const Draws draws(Key(round).with("harm"));
             if (starting_runs_.empty() || round % 3 == 2)
@@ -124,6 +124,12 @@ class HarmSearch {
     struct StartingRun {
         Scenario scenario;
         Finding finding;
+        bool continues_failure = false;
+    };
+    // What the scenarios of one round go on from.
+    struct Past {
+        Time end{};
+        bool continues_failure = false;
     };
 
     bool is_over() { return result_.runs >= last_run_ || executor_.is_interrupted(); }
@@ -137,14 +143,14 @@ class HarmSearch {
         std::vector<Scenario> futures;
         for (std::uint64_t i = 0; i < continuations_per_run; ++i)
             futures.push_back(continuation_of(*past, draws[std::to_string(i)], input_.missing));
-        try_all(std::move(futures), start.finding.at);
+        try_all(std::move(futures), {start.finding.at, start.continues_failure});
     }
 
     void find_starting_runs(const Draws& draws) {
         std::vector<Scenario> others;
         for (std::uint64_t i = 0; i < runs_per_round; ++i)
             others.push_back(other_run(draws[std::to_string(i)]));
-        try_all(std::move(others), {});
+        try_all(std::move(others), Past{});
     }
 
     // Returns a random scenario in which the rule may break again, in a way that does harm: a
@@ -177,16 +183,16 @@ class HarmSearch {
         return game_of_opponent(draws, setup, input_.missing);
     }
 
-    // Runs the scenarios, and notes any damage. Each rule that breaks after `since` becomes a new
+    // Runs the scenarios, and notes any damage. Each rule that breaks after the past becomes a new
     // point to continue from.
-    void try_all(std::vector<Scenario> scenarios, Time since) {
+    void try_all(std::vector<Scenario> scenarios, const Past& past) {
         std::erase_if(scenarios,
                       [&](const auto& scenario) { return !executor_.is_applicable(scenario); });
         std::size_t next = 0;
         executor_.run(scenarios, {most_events_per_run, {}}, [&](const RunResult& result) {
             ++result_.runs;
-            note_harm(scenarios[next], result);
-            note_starting_runs(scenarios[next++], result, since);
+            note_harm(scenarios[next], result, past);
+            note_starting_runs(scenarios[next++], result, past);
             return result_.runs < last_run_;
         });
     }
@@ -194,7 +200,7 @@ class HarmSearch {
     // Keeps the run as the search's result if the broken rule has led to more convincing harm than
     // in any run so far. Harm that a client sees, in a run with no other possible cause, ends the
     // search. Any other harm leaves it a limited number of further runs.
-    void note_harm(const Scenario& scenario, const RunResult& result) {
+    void note_harm(const Scenario& scenario, const RunResult& result, const Past& past) {
         const Finding* harm = harm_in(result, input_.word);
         if (harm == nullptr) return;
         const HarmRank rank = harm_rank_of(*harm);
@@ -210,26 +216,29 @@ class HarmSearch {
         if (std::pair(rank, is_pure) <= best_) return;
         best_ = {rank, is_pure};
         result_.harm = Shrunk{scenario, *harm, result.figures.records};
+        result_.continues_failure = past.continues_failure;
         const std::uint64_t further_runs =
             rank >= HarmRank::wrong_answer && is_pure ? 0 : runs_for_clearer_harm;
         last_run_ = std::min(input_.most_runs, result_.runs + further_runs);
         // No client has seen this harm yet, so try next to continue from it.
-        if (rank == HarmRank::broken_property) starting_runs_.push_front({scenario, *harm});
+        if (rank == HarmRank::broken_property)
+            starting_runs_.push_front({scenario, *harm, past.continues_failure});
     }
 
     // Queues the run's broken rules as points to continue from. A rule that broke as a consequence
     // of the searched one is closer to real damage, so it goes to the front.
-    void note_starting_runs(const Scenario& scenario, const RunResult& result, Time since) {
+    void note_starting_runs(const Scenario& scenario, const RunResult& result, const Past& past) {
         constexpr std::size_t most_starting_runs = 8;
         for (const ExcusedFinding& excused : result.excused) {
             const Finding& finding = excused.finding;
-            if (excused.word != input_.word || finding.at <= since || !may_lead_to_harm(finding.id))
+            if (excused.word != input_.word || finding.at <= past.end ||
+                !may_lead_to_harm(finding.id))
                 continue;
             const bool is_advice = finding.gravity == raft::Gravity::advice;
             if (excused.is_consequence)
-                starting_runs_.push_front({scenario, finding});
+                starting_runs_.push_front({scenario, finding, past.continues_failure});
             else if (starting_runs_.size() < (is_advice ? 1 : most_starting_runs))
-                starting_runs_.push_back({scenario, finding});
+                starting_runs_.push_back({scenario, finding, past.continues_failure});
             if (starting_runs_.size() > most_starting_runs) starting_runs_.pop_back();
         }
     }

@@ -39,6 +39,9 @@ struct HarmSearchResult {
     std::optional<Shrunk> harm;  // its finding need not be the first of its run
     std::uint64_t runs = 0;
     Cutoff cutoff = Cutoff::none;
+    // The harm's run continues one of the failing scenarios. In any other, the violation with the
+    // same ID may come from another bug.
+    bool continues_failure = true;
 };
 
 // Searches for harm that follows from the rule. It prefers harm that a client sees, and returns

@@ -10,7 +10,7 @@ const std::string calm = "elect n2\nc1 put x 1 -> ok\n";
 const std::string early_acknowledgment = "mutation ack_before_fsync\n";
 
 // Returns the report of an early acknowledgment, for which the search has found this harmful run.
-std::string report_with(const std::string& harmful) {
+std::string report_with(const std::string& harmful, scenarios::HarmSearchResult search = {}) {
     SimulationOptions options;
     options.is_interrupted = [] { return false; };
     const auto shrunk = [&](const std::string& text) {
@@ -22,16 +22,18 @@ std::string report_with(const std::string& harmful) {
     std::filesystem::remove_all(folder.path());
     std::filesystem::create_directories(folder.path());
     ProgressLine progress;
+    search.harm = shrunk(harmful);
     EXPECT_TRUE(WorkerFolderWriter(options, progress)
-                    .add(folder, shrunk(early_acknowledgment + calm), {shrunk(harmful)}));
+                    .add(folder, shrunk(early_acknowledgment + calm), search));
     return folder.text_of(failure_files::report);
 }
 
 TEST(HarmReport, DescribesTheHarmfulRunOnlyIfThatBeginsWithTheSameViolation) {
-    EXPECT_HAS(report_with(early_acknowledgment +
-                           "nodes 3\ndisk sync 50ms\nelect n1\nc1 put x 1 via n1 -> ok\n"
-                           "crash n1 n2 n3 losing\nrestart n2 n3\nwait 3s\n"),
-               "shows alone. It leads to");
+    const std::string lost_write = early_acknowledgment +
+                                   "nodes 3\ndisk sync 50ms\nelect n1\nc1 put x 1 via n1 -> ok\n"
+                                   "crash n1 n2 n3 losing\nrestart n2 n3\nwait 3s\n";
+    EXPECT_HAS(report_with(lost_write), "shows alone. It leads to");
+    EXPECT_HAS(report_with(lost_write, {.harm = {}, .continues_failure = false}), "In another run");
     const std::string other = report_with("mutation apply_before_commit\n" + calm);
     EXPECT_HAS(other, "Finding: persisted_before_sent");
     EXPECT_HAS(other, "In another run, the same violation leads to");
