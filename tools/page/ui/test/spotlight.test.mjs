@@ -145,6 +145,12 @@ test('a crash is named only until the server has committed something in a later 
     /^No fault is linked/);
 });
 
+test('a pause is named only right after it', async () => {
+  const steps = (time) => `pause n3\nwait 60ms\nresume n3\nwait ${time}\n`;
+  assertShown(await textsAround('deliver', 'woken', steps('1us')), /\(line 4\): pauses n3$/);
+  assertShown(await textsAround('deliver', 'awake', steps('500ms')), /^No fault is linked/);
+});
+
 test('the rest is dimmed until the user asks for it, and the address remembers that', async () => {
   const { page, close } = await open(chrome, missedWrite);
   const reload = async () => {

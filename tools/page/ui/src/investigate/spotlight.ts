@@ -4,6 +4,7 @@ import type { Fault } from '../engine/faults.js';
 import { isServer } from '../engine/names.js';
 import type { Operation } from '../engine/operations.js';
 import type { Report } from '../engine/report.js';
+import { lastUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import { influencesOn } from './spotlight_faults.js';
@@ -68,12 +69,14 @@ export class Spotlight {
     return [seq, run.trace.events.cause[seq]].find((event) => event > 0 && isArrival(event)) ?? 0;
   }
 
-  // Returns the delivery that led to a server's event, even if a write lies between them, or 0.
+  // Returns the delivery that led to a server's event, even if a write lies between them. Returns 0
+  // if there is none, or if a later delivery may be the real reason.
   private inputBehind(seq: Seq): Seq {
     const { cause, node } = this.run.trace.events;
     for (let event = seq; isServer(node[event]) && node[event] === node[seq]; event = cause[event]) {
       const kind = this.run.kindName(event);
-      if (kind === 'deliver') return event;
+      if (kind === 'deliver')
+        return lastUpTo(this.run.kinds.byNode('deliver')(node[seq]), seq) === event ? event : 0;
       if (kind === 'timer_fired' || kind === 'boot') break;
     }
     return 0;

@@ -30,10 +30,11 @@ export function influencesOn(run: Run, evidence: Evidence): Influence[] {
   const { msg, node } = run.trace.events;
   const { decisive, events } = evidence;
   const arrivals = evidence.arrivals.filter((end) => end <= evidence.end);
-  const actions = [decisive, ...events, ...arrivals].filter((seq) => isServer(node[seq]));
+  const actions = [decisive, ...events, ...arrivals, requestBehind(run, decisive)]
+    .filter((seq) => isServer(node[seq]));
   const found = [
     ...arrivals.flatMap((end) => onMessage(run, msg[end], end)),
-    ...crashes(run, evidence), ...cutsOff(run, evidence),
+    ...crashes(run, evidence), ...cutsOff(run, evidence), ...recentPause(run, decisive),
     ...actions.flatMap((seq) => [...slowing(run, seq), ...withheldFrom(run, seq)]),
     ...recentCrash(run, decisive),
   ].filter(({ fault }) => !fault.isTrick);
@@ -52,6 +53,22 @@ function crashes(run: Run, { events, decisive }: Evidence): Influence[] {
   const after = run.kinds.byNode('crash')(node[decisive])
     .find((seq) => seq > decisive && seq < events.at(-1)!);
   return after ? [...before, ...faultBehind(run, after, 'brings down')] : before;
+}
+
+// Returns the first arrival of the request that a server answers at `seq`, or 0. A leader may take a
+// read while it is cut off, and serve it long after the network has healed.
+function requestBehind(run: Run, seq: Seq): Seq {
+  const { node, op } = run.trace.events;
+  if (op[seq] === 0) return 0;
+  return run.kinds.byNode('deliver')(node[seq]).find((arrival) => op[arrival] === op[seq]) ?? 0;
+}
+
+// Returns the pause from which the server has just woken up, with all its inputs at once.
+function recentPause(run: Run, seq: Seq): Influence[] {
+  const { node, time } = run.trace.events;
+  return run.pausesOf(node[seq])
+    .filter(({ to }) => to <= seq && !run.messages.isLate(time[seq] - time[to]))
+    .flatMap(({ from }) => faultBehind(run, from, 'pauses'));
 }
 
 // Returns the server's last crash, if its term or its commit index hasn't risen since then.
