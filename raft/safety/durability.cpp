@@ -178,10 +178,10 @@ void Checkers::read_covers_writes(const ServedRead& read) {
 // Returns a sentence that says where a lost write is still on disk, or "" if that is unknown.
 std::string Checkers::remaining_copies(EntryId entry) const {
     if (!has({Evidence::disk})) return {};
-    const NodeSet holders = durable_holders(entry, configurations_.back().configuration.voters());
-    return holders.is_empty()
-               ? " The write is now on no voter's disk."
-               : fmt::format(" The voters have it on disk only at {}.", list_of(holders));
+    // The servers may disagree about who the voters are, so this counts all of them.
+    const NodeSet holders = durable_holders(entry, NodeSet::first(max_nodes));
+    return holders.is_empty() ? " The write is now on no disk."
+                              : fmt::format(" It is on disk only at {}.", list_of(holders));
 }
 
 NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {

@@ -226,6 +226,10 @@ std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election) {
         if (request == 0 || vote > election) continue;
         // Take the candidate's log from the moment at which it sent the request.
         const EntryId offered = last_entry(trace, won.node, trace.event(request).msg);
+        // n2's log ends in term 2, but its request says term 17. The voter has to believe that.
+        const auto stated_term =
+            trace.details(trace.event(request).msg).find(TraceDetail::last_term);
+        if (stated_term > offered.term.value) continue;
         // The last three fields are left for add_last_contact() to fill in.
         votes.push_back({vote, request, voter, won.node, Term{won.term},
                          last_entry(trace, voter, request), offered,

@@ -81,6 +81,9 @@ Statement& end_with_fault(const TraceQueries& run, const Journey& message, State
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const Record& arrival = run[run.triggering_input(action)];
     if (arrival.kind != Kind::deliver || !is_node(arrival.node) || arrival.msg == 0) return {};
+    // n3 gets a request, waits for a write, and meanwhile gets a reply. The trace links all that
+    // n3 does after that write to the request, although it may be handling the reply.
+    if (run.last({Kind::deliver, arrival.node}, action) != arrival.seq) return {};
     // Applying an entry follows from the log, whichever message has let the server get there.
     if (run.index().is(action, TraceKind::applied)) return {};
     const Record& sent = run[arrival.msg];

@@ -78,10 +78,11 @@ class WrongMessageFinder {
             return {};
         // An adapter may let one write fail, which no trace shows. So rejecting new entries is
         // wrong only if the follower never stores any, and still rejects them in the second half of
-        // the time left.
+        // the time left. Likewise, only rejections that go on can explain a stall.
         const bool has_entries = arrival.a > run_.detail(arrival.seq, TraceDetail::prev_index);
-        if (has_entries) {
-            if (run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0) return {};
+        if (has_entries && run_.first(does(reply.node, TraceKind::appended), reply.seq) != 0)
+            return {};
+        if (has_entries || (failure != nullptr && failure->name == "recovery")) {
             const Time last_rejection =
                 run_[run_.last(sends(reply.node, append_entries_reply).with_answer(no))].time;
             if (last_rejection - reply.time <= run_[run_.end()].time - last_rejection) return {};
