@@ -61,7 +61,7 @@ bool is_no_source(const fs::directory_entry& entry) {
 
 // Adds up the files' hashes, so the order in which the file system lists them doesn't matter.
 std::optional<std::uint64_t> hash_of_files(const fs::path& top) {
-    constexpr std::uintmax_t most_bytes_to_read = 1 << 20;  // of a larger file, its time counts
+    constexpr std::uintmax_t most_bytes_to_read = 1 << 20;  // the time stands for the rest
     std::uint64_t sum = 0;
     for (fs::recursive_directory_iterator entry(top), end; entry != end; ++entry) {
         const fs::path& path = entry->path();
@@ -74,10 +74,10 @@ std::optional<std::uint64_t> hash_of_files(const fs::path& top) {
             const Result<Bytes> start = read_file(path, most_bytes_to_read);
             if (!start || names_path_outside(path, as_text(start.value()), top))
                 return std::nullopt;
-            sum += hash_bytes(start.value(), hash_text(path.native()));
-            if (entry->file_size() > most_bytes_to_read)
-                sum +=
-                    static_cast<std::uint64_t>(entry->last_write_time().time_since_epoch().count());
+            // A build tool may have missed a change because of the file's time. Then `touch` must
+            // lead to another build.
+            const auto time = entry->last_write_time().time_since_epoch().count();
+            sum += hash_bytes(start.value(), hash_text(path.native() + std::to_string(time)));
         }
     }
     return sum;
