@@ -7,9 +7,9 @@
 // of these steps that applies decides:
 //
 // 1. Known. The failure has the cause of one that the project lists as known, and that still fails
-//    (known_causes.hpp). The base never sees such failures. But a cause doesn't cover random runs
-//    while they have it over 2.5 times as often as when it was saved, if that rise is
-//    statistically significant.
+//    or can't be rerun (known_causes.hpp). The base never sees such failures. But a cause doesn't
+//    cover random runs while they have it over 2.5 times as often as when it was saved, if that
+//    rise is statistically significant.
 // 2. New, without a comparison. It is a kept failure that had been fixed, or its verdict makes a
 //    comparison meaningless, as `nondeterministic` and `internal_error` do.
 // 3. Old. The base has a finding with that ID when it runs the same seed, at whatever event.

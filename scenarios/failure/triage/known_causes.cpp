@@ -29,8 +29,17 @@ void KnownCauses::add(const KeptFailure& kept, const KeptExample& example,
     KeptStatus& status = status_of(kept);
     if (rerun.cause || !rerun.has_passed) status.is_gone = false;
     if (!rerun.cause) return;
-    const FailureCause& cause = *rerun.cause;
-    if (!status.failing) status.failing = {example.folder, rerun.finding, cause};
+    if (!status.failing) status.failing = {example.folder, rerun.finding, *rerun.cause};
+    add_cause(kept, *rerun.cause);
+}
+
+void KnownCauses::add_untried(const KeptFailure& kept, const KeptExample& example) {
+    if (!kept.entry) return;
+    status_of(kept).is_gone = false;
+    if (example.cause) add_cause(kept, *example.cause);
+}
+
+void KnownCauses::add_cause(const KeptFailure& kept, const FailureCause& cause) {
     const auto is_wider = [&cause](const StillFailing& other) {
         return other.cause.needs.size() < cause.needs.size();
     };
@@ -48,7 +57,7 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
     for (const StillFailing& example : still_failing_)
         if (example.kept->folder == scenario && has_cause(failed.pattern, example.cause))
             return example.kept;
-    // add() keeps the causes with the most ingredients first.
+    // add_cause() keeps the causes with the most ingredients first.
     for (StillFailing& example : still_failing_) {
         if (!has_cause(failed.pattern, example.cause)) continue;
         if (!example.cause.needs.contains("upgrade") && is_of_upgrade && is_of_upgrade()) continue;

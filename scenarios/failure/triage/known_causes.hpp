@@ -37,6 +37,9 @@ class KnownCauses {
     // Notes how the rerun of an example has ended. If it no longer fails, other runs with its cause
     // aren't known. `kept` must outlive this object.
     void add(const KeptFailure& kept, const KeptExample& example, const RetryResult& rerun);
+    // Notes an example that can't be rerun. Nothing shows that it is gone, so its saved cause stays
+    // known. `kept` must outlive this object.
+    void add_untried(const KeptFailure& kept, const KeptExample& example);
     // Counts a run of the search, whether it has failed or not.
     void count_random_run() { ++random_runs_; }
 
@@ -54,7 +57,7 @@ class KnownCauses {
     std::string difference_from_kept(const FailurePattern& pattern) const;
 
   private:
-    // An example that still fails as it did.
+    // An example that still fails as it did, or that can't be rerun.
     struct StillFailing {
         const KeptFailure* kept = nullptr;
         FailureCause cause;
@@ -62,6 +65,7 @@ class KnownCauses {
     };
 
     KeptStatus& status_of(const KeptFailure& kept);
+    void add_cause(const KeptFailure& kept, const FailureCause& cause);
 
     std::vector<KeptStatus> statuses_;
     std::vector<StillFailing> still_failing_;  // the most specific cause first

@@ -236,15 +236,19 @@ class TestPlanner {
     // A failure was kept with its old version on a branch, which has since been squashed. Nobody
     // can build that commit any longer, but the other tests are still worth running.
     void leave_out_kept_without_old_version() {
-        const auto leave_out = [this](const scenarios::KeptExample& example) {
-            const auto why = why_missing_.find(example.upgrade_from);
-            if (why == why_missing_.end()) return false;
-            plan_.untried_kept.push_back(
-                {scenarios::not_applicable, example.folder,
-                 "this kept failure can't be tried without its old version: " + why->second});
-            return true;
-        };
-        for (scenarios::KeptFailure& kept : plan_.kept) std::erase_if(kept.examples, leave_out);
+        for (scenarios::KeptFailure& kept : plan_.kept) {
+            scenarios::KeptFailure untried{.folder = kept.folder, .entry = kept.entry};
+            std::erase_if(kept.examples, [&](const scenarios::KeptExample& example) {
+                const auto why = why_missing_.find(example.upgrade_from);
+                if (why == why_missing_.end()) return false;
+                untried.examples.push_back(example);
+                plan_.why_untried.push_back(
+                    {scenarios::not_applicable, example.folder,
+                     "this kept failure can't be tried without its old version: " + why->second});
+                return true;
+            });
+            if (!untried.examples.empty()) plan_.untried_kept.push_back(std::move(untried));
+        }
         std::erase_if(plan_.kept, [](const auto& kept) { return kept.examples.empty(); });
     }
 
@@ -297,7 +301,7 @@ std::vector<Diagnostic> errors_in_outputs(const Parsed& parsed, const TestPlan& 
     std::error_code ignored;
     std::vector<std::string> folders;
     for (const scenarios::KeptFailure& kept : plan.kept) folders.push_back(kept.folder);
-    for (const scenarios::Exemption& kept : plan.untried_kept) folders.push_back(kept.what);
+    for (const scenarios::KeptFailure& kept : plan.untried_kept) folders.push_back(kept.folder);
     for (const std::string& folder : folders)
         for (const auto& file : std::filesystem::recursive_directory_iterator(folder, ignored))
             inputs.push_back(file.path());
@@ -313,7 +317,7 @@ std::optional<int> complete(TestPlan& plan, const Parsed& parsed) {
     if (const auto code = fit_to_raft(plan.options, plan.scenarios)) return code;
     // These come first, because a brief summary names only a few.
     std::vector<scenarios::Exemption>& left_out = plan.options.left_out;
-    left_out.insert(left_out.begin(), plan.untried_kept.begin(), plan.untried_kept.end());
+    left_out.insert(left_out.begin(), plan.why_untried.begin(), plan.why_untried.end());
     // Each random scenario has clients, which a student's Raft serves only from part B on.
     const Guest* guest = plan.options.guest.get();
     if (guest != nullptr && last_part_of(*guest) == scenarios::LabPart::elections)

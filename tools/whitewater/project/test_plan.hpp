@@ -16,8 +16,10 @@ struct TestPlan {
     std::vector<scenarios::KeptFailure> kept;
     // The Raft with each old version from which a kept failure upgrades, by that version's name.
     std::map<std::string, std::shared_ptr<Guest>> kept_upgrades;
-    // The kept examples whose old version can't be opened. They are no part of `kept`.
-    std::vector<scenarios::Exemption> untried_kept;
+    // The kept failures with only those examples whose old version can't be opened. `kept` lacks
+    // these examples.
+    std::vector<scenarios::KeptFailure> untried_kept;
+    std::vector<scenarios::Exemption> why_untried;  // for each of them
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 

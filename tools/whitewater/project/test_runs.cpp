@@ -100,6 +100,7 @@ std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
     ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
     const auto goes_on = [&] { return !is_interrupted() && !pipeline_.has_failed_fast(); };
+    add_untried_kept();
     retry_kept();
     if (!test_.scenarios.empty() && goes_on()) run_scenarios();
     if (test_.searches && folder_.has_results())
@@ -116,6 +117,18 @@ std::optional<int> TestRuns::run_all() {
     else if (test_.searches && !search.is_complete())
         pipeline_.summary().note_early_end(scenarios::Verdict::undecided, "continue with --resume");
     return std::nullopt;
+}
+
+// A known failure must not become new only because a squash has removed its old version.
+void TestRuns::add_untried_kept() {
+    for (const KeptFailure& untried : test_.untried_kept) {
+        // If it has other examples that can run, they all share one entry of the summary.
+        const KeptFailure* owner = &untried;
+        for (const KeptFailure& kept : test_.kept)
+            if (kept.folder == untried.folder) owner = &kept;
+        for (const KeptExample& example : untried.examples)
+            pipeline_.classifier().known().add_untried(*owner, example);
+    }
 }
 
 // Runs each example that `whitewater keep` has saved again. The run of one saved failure may also

@@ -34,6 +34,7 @@ class TestRuns final : RunSource {
     std::string folder_for_suspect(const scenarios::Finding& finding) const override;
     OriginalRun original(const RunId& run) const override;
 
+    void add_untried_kept();
     void retry_kept();
     scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
