@@ -163,6 +163,12 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
         compare_advice(plan, runs.advice(), digest);
         if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
     }
+    // Ctrl-C may have come after the last run, such as during the build for coverage.
+    if (plan.options.is_interrupted() && digest.verdict == scenarios::Verdict::passed) {
+        digest.verdict = scenarios::Verdict::interrupted;
+        pipeline.summary().add_problem(scenarios::make_finding(
+            digest.verdict, "campaign.unfinished", "the test was interrupted"));
+    }
     // This replaces the totals, so it must come before add_effects(), which appends to them.
     conclude_test(plan, digest);
     if (runs.has_stopped_early()) digest.totals += "; stopped by --fail-fast";

@@ -167,9 +167,10 @@ void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignF
         obstacle = error.what();
     }
     runs.pipeline().line().clear();
-    if (!obstacle.empty())
-        digest.notes.push_back("it is unknown which changed functions the runs reached: " +
-                               obstacle);
+    if (obstacle.empty()) return;
+    // Ctrl-C also ends the build, which then seems to have failed.
+    if (plan.options.is_interrupted()) obstacle = "the test was interrupted";
+    digest.notes.push_back("it is unknown which changed functions the runs reached: " + obstacle);
 }
 
 }  // namespace whitewater::tools
