@@ -45,7 +45,7 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     bool is_raft_of_project = false;             // --project has opened the guest
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the Raft can't run
     std::string upgrade_from;                    // names the old version, which choose_raft() opens
-    std::vector<std::string> untested_changes;   // differ from the old version, but never run
+    std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
     std::string failure_saved_by;  // the version of Whitewater, if the command repeats a failure
 
     // Returns the title and hash of the Raft to test; empty for ours.

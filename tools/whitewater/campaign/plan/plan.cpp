@@ -97,7 +97,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     plan.options.known.insert(options.known.begin(), options.known.end());
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;
-    plan.untested_changes = options.untested_changes;
+    plan.upgrade_notes = options.upgrade_notes;
     if (options.guest == nullptr) return plan;
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();

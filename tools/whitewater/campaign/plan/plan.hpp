@@ -51,7 +51,7 @@ struct Plan {
     std::vector<ScenarioText> scenarios;
     bool asks_for_snapshots = false;             // one of those does; only `run` needs this
     std::vector<scenarios::Exemption> left_out;  // the scenarios that this Raft can't run
-    std::vector<std::string> untested_changes;   // files that differ from the old version
+    std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
     VerdictOptions options;
     bool is_swarm = false;
     bool has_planned_failure = false;  // it is the first run of the first shard

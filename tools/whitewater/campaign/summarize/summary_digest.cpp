@@ -216,9 +216,7 @@ std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
 // checks that need more from the adapter. The summary has to stay short, so it names only a few.
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
-    for (const std::string& file : plan_.untested_changes)
-        digest.notes.push_back(fmt::format(
-            "the two versions differ in {}, which the adapter never runs", printable(file)));
+    for (const std::string& note : plan_.upgrade_notes) digest.notes.push_back(printable(note));
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
     // change their own files, and if no scenario applies, there is no other result.
     constexpr std::size_t most_left_out = 3;

@@ -1,6 +1,8 @@
 // Finds the project that builds an old version, and a name for that version which can be saved.
 #include "tools/whitewater/campaign/plan/versions/old_version.hpp"
 
+#include <fmt/ranges.h>
+
 #include <filesystem>
 
 #include "tools/whitewater/adapters/libraries/coverage.hpp"
@@ -30,19 +32,24 @@ std::string lasting_name_of(const Base& old_version) {
     return commit.empty() ? old_version.name : commit;
 }
 
-// Returns the files that differ between two checkouts of a library, but that its adapter never
-// runs. The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
-// net_transport.go has changed the format on the wire.
-std::vector<std::string> untested_changes(const Guest& upgraded) {
+// Returns a note on each file that differs between two checkouts of a library, but that its adapter
+// never runs. The adapter of hashicorp/raft has its own transport, so an upgrade passes even if
+// net_transport.go has changed the format on the wire. Only the builder sees the files of a
+// release.
+std::vector<std::string> notes_on_untested_changes(const Guest& upgraded) {
+    if (!upgraded.built() || upgraded.built()->manifest.unused.empty()) return {};
+    const auto& unused = upgraded.built()->manifest.unused;
     const std::filesystem::path old_checkout = upgraded.old_version().source().checkout;
     const std::string& checkout = upgraded.source().checkout;
-    if (old_checkout.empty() || checkout.empty()) return {};
-    std::vector<std::string> names;
+    if (old_checkout.empty() || checkout.empty())
+        return {fmt::format("not compared without two checkouts, and never run by the adapter: {}",
+                            fmt::join(unused, ", "))};
+    std::vector<std::string> notes;
     for (const auto& [name, file] : files_of({checkout}))
-        if (matches_any(upgraded.built()->manifest.unused, name) &&
-            content_of(file) != content_of(old_checkout / name))
-            names.push_back(name);
-    return names;
+        if (matches_any(unused, name) && content_of(file) != content_of(old_checkout / name))
+            notes.push_back(fmt::format(
+                "the two versions differ in {}, which the adapter never runs", name.string()));
+    return notes;
 }
 
 }  // namespace
@@ -69,7 +76,7 @@ std::vector<Diagnostic> add_old_version(SimulationOptions& options, const std::s
     const auto guest = guest_upgraded_from(options.upgrade_from, options, directory);
     if (!guest) return guest.errors();
     options.guest = guest.value();
-    options.untested_changes = untested_changes(*options.guest);
+    options.upgrade_notes = notes_on_untested_changes(*options.guest);
     return {};
 }
 
