@@ -102,6 +102,7 @@ class TestPlanner {
         if (!uses_raft_of_project(parsed_)) profile.base = profile.upgrade_from = {};
         base_ = given_or("base", profile.base);
         old_version_ = given_or("upgrade-from", profile.upgrade_from);
+        if (old_version_.text == no_base) old_version_ = {};
         plan_.options.upgrade_from = old_version_.text;
         if (!profile.scenario_seeds) profile.scenario_seeds = default_profile.scenario_seeds;
         // `seeds` and `search`, which is a time, are replaced only together. Otherwise, --for 10m
