@@ -7,11 +7,12 @@ namespace whitewater::scenarios {
 
 namespace {
 
-Exemption excuse_for(const FailedRun& failed, Attribution attribution) {
-    if (attribution == Attribution::old)
+Exemption excuse_for(const FailedRun& failed, const Suspect& suspect) {
+    if (suspect.attribution == Attribution::old)
         return {"base.old", failed.finding.id, "the base has it, too"};
     return {"base.unattributed", failed.finding.id,
-            "the comparison with the base was inconclusive"};
+            suspect.was_skipped ? "--fail-fast stopped the test before the comparison with the base"
+                                : "the comparison with the base was inconclusive"};
 }
 
 }  // namespace
@@ -48,6 +49,11 @@ void FailureClassifier::finish(Receiver& receiver) {
 void FailureClassifier::stop(Receiver& receiver) {
     if (!base_) return;
     repeat_with_base();
+    for (auto& [key, compared] : compared_) {
+        Suspect& suspect = compared.suspect;
+        suspect.was_skipped =
+            suspect.attribution == Attribution::unattributed && suspect.can_be_compared;
+    }
     is_finished_ = true;
     pass_on_held_runs(receiver);
 }
@@ -85,7 +91,7 @@ void FailureClassifier::pass_on(HeldRun& held, Receiver& receiver) const {
         if (attribution == Attribution::is_new) {
             run.failures.push_back(failed);
         } else if (attribution == Attribution::old || is_settled(failed)) {
-            run.exemptions.push_back(excuse_for(failed, attribution));
+            run.exemptions.push_back(excuse_for(failed, compared_.at(key_of(failed)).suspect));
             run.excused = "a failure that isn't new";
         }
     }

@@ -167,6 +167,7 @@ std::string evidence_for(const Suspect& suspect, const char* change, const char*
         return fmt::format("With the same seed and other delays, {} has it, too.", base);
     if (!suspect.can_be_compared)
         return fmt::format("Its scenario doesn't fit {}: {}.", base, suspect.lack_of_base);
+    if (suspect.was_skipped) return "It wasn't compared, because --fail-fast stopped the test.";
     const PairedRunCounts& pairs = suspect.pairs;
     if (suspect.attribution == Attribution::unattributed &&
         suspect.base_runs_cut_short > pairs.with_change)

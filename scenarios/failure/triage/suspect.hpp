@@ -63,6 +63,7 @@ struct Suspect {
     std::string lack_of_base{};   // a sentence on what the scenario has, and the old version lacks
     bool can_be_compared = true;  // false: the old version can't even run the rest of the scenario
     bool looks_new = false;       // it is undecided, but only the change has repeated it
+    bool was_skipped = false;     // --fail-fast has ended the test before its comparison
     PairedRunCounts pairs{};
     // The seeds with which the old version ended before the failure.
     std::int64_t base_runs_cut_short = 0;

@@ -49,10 +49,12 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
     if (!plan.options.base) return;
     for (const ListedFailure& entry : ChangeSummary(plan, pipeline).list_excused())
         entries.push_back(entry);
-    const auto is_unattributed = [](const ListedFailure& failure) {
-        return failure.status == Status::unattributed;
+    const auto is_inconclusive = [](const auto& keyed) {
+        const scenarios::Suspect& suspect = keyed.second.suspect;
+        return suspect.attribution == scenarios::Attribution::unattributed && !suspect.was_skipped;
     };
-    if (plan.fails_unattributed && std::any_of(entries.begin(), entries.end(), is_unattributed))
+    const auto& compared = pipeline.classifier().compared();
+    if (plan.fails_unattributed && std::any_of(compared.begin(), compared.end(), is_inconclusive))
         pipeline.summary().add_problem(scenarios::make_finding(
             scenarios::Verdict::undecided, "campaign.unattributed",
             "a comparison with the base was inconclusive, and --fail-unattributed is set"));
