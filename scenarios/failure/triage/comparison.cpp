@@ -22,6 +22,8 @@ constexpr std::uint64_t budget_factor_if_likely_new = 3;
 // budget. Otherwise, the test of a tiny Raft would spend all its time on a failure that doesn't
 // repeat.
 constexpr std::uint64_t budget_per_pair = 30'000;
+// The probes of decide_blatant() get a quarter of the budget.
+constexpr std::uint64_t probes_get_one_in = 4;
 
 // Returns the limit of events for each further run. If the failure is that a run reached the
 // scenario's event limit, each repetition would take minutes. So both versions then get a limit
@@ -126,7 +128,7 @@ void VersionComparison::decide_blatant() {
         EarlyEvidence& evidence = evidence_[group_id_of(suspect.id)];
         ++evidence.unexplained;
         if (evidence.proven == nullptr) {
-            if (std::has_single_bit(evidence.unexplained) && spent_ < budget_ / 4)
+            if (std::has_single_bit(evidence.unexplained) && spent_ < budget_ / probes_get_one_in)
                 probe(inquiries_[probed_], evidence);
         } else if (!evidence.is_in_base) {
             suspect.attribution = Attribution::is_new;
@@ -154,7 +156,12 @@ void VersionComparison::probe(Inquiry inquiry, EarlyEvidence& evidence) {
         if (!run_and_score(round, board)) return;
     }
     evidence.is_in_base |= copy.pairs.with_base > 0;
-    if (copy.attribution != Attribution::is_new) return;
+    if (copy.attribution != Attribution::is_new) {
+        // A change stalls 30 scenarios, and the first has very long runs. If its probe gives up
+        // only when the whole budget is spent, the other 29 must still get their seeds.
+        spent_ = std::min(spent_, budget_ / probes_get_one_in);
+        return;
+    }
     suspect = copy;
     evidence.proven = &suspect;
 }

@@ -127,5 +127,39 @@ TEST(Classification, AKnownBugOfOneVersionHidesNoFailureOfTheUpgrade) {
     }
 }
 
+// A version whose runs end differently in each scenario.
+struct RaftByScenario final : RaftVersion {
+    explicit RaftByScenario(std::vector<FakeEnd> ends_by_scenario)
+        : ends(std::move(ends_by_scenario)) {}
+
+    std::vector<RunResult> run(const std::vector<Trial>& trials) override {
+        std::vector<RunResult> results;
+        for (const Trial& trial : trials) {
+            FakeRaft raft(ends.at(trial.run.scenario), FakeRaft::Luck::lucky);
+            results.push_back(raft.run({trial}).at(0));
+        }
+        return results;
+    }
+    std::string lack_in(const RunId& /*run*/) const override { return {}; }
+
+    std::vector<FakeEnd> ends;
+};
+
+TEST(Classification, ALongProbeWithoutAVerdictLeavesABudgetForOtherFailures) {
+    constexpr FakeEnd long_hang{"hang.in_tick", Verdict::safety, 1'000};
+    constexpr FakeEnd occasional_long_hang{"hang.in_tick", Verdict::safety, 1'000, 1'000, 3};
+    RaftByScenario change({long_hang, crash});
+    RaftByScenario base({occasional_long_hang, healthy});
+    Suspect costly{.run = {1, 0}, .id = long_hang.id, .events = 1'000'000};
+    Suspect blatant{.run = {1, 1}, .id = crash.id, .events = 3'000};
+    VersionComparison comparison(change, base, 4'000'000);
+    comparison.add({&costly, &blatant});
+    comparison.decide_blatant();
+    ASSERT_EQ(blatant.attribution, Attribution::unattributed);
+    comparison.decide_rest();
+    EXPECT_EQ(blatant.attribution, Attribution::is_new);
+    EXPECT_NE(costly.attribution, Attribution::is_new);
+}
+
 }  // namespace
 }  // namespace whitewater::scenarios::classification_test
