@@ -62,6 +62,23 @@ class RejectsAll(NeverBacksUp):
         pipe.send(peer, APPEND_ENTRIES_REPLY, REJECTED, term=self.term)
 
 
+class RejectsOnce(Server):
+    """Rejects one heartbeat that fits, which is harmless. After term 1, it never campaigns."""
+
+    has_rejected = False
+
+    def answer_leader(self, peer, m):
+        if self.has_rejected or m.entries or not self.log:
+            return super().answer_leader(peer, m)
+        self.has_rejected = True
+        pipe.send(peer, APPEND_ENTRIES_REPLY, REJECTED, term=self.term, index=0)
+
+    def tick(self):
+        if self.term == 0 or self.role == LEADER:
+            return super().tick()
+        self.become(FOLLOWER)
+
+
 class ForgetsAFollower(Server):
     def send_entries(self, peer):
         if peer != 3:
