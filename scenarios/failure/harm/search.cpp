@@ -126,7 +126,7 @@ class HarmSearch {
         Finding finding;
         bool continues_failure = false;
     };
-    // What the scenarios of one round go on from.
+    // The start that the scenarios of one round have in common.
     struct Past {
         Time end{};
         bool continues_failure = false;
