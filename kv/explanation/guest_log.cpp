@@ -19,13 +19,13 @@ namespace {
 constexpr std::size_t max_lines = 8;
 
 // Returns true if the event's text is log output. Other events use their text for a path, a
-// message, a value, a place in the code, or a configuration.
+// message, a value, or a configuration.
 bool may_have_lines(const Record& event) {
     if (event.kind == sim::Kind::file_call || event.kind == sim::Kind::file_lost) return false;
     if (event.kind == sim::Kind::file_damaged) return false;
     if (event.kind == sim::Kind::file_error) return is_file_sync(event);
     return is_node(event.node) && event.kind != sim::Kind::send &&
-           !has_kind(event, TraceKind::observed) && !has_kind(event, TraceKind::stalled) &&
+           !has_kind(event, TraceKind::observed) &&
            event.kind != static_cast<sim::Kind>(TraceKind::configured);
 }
 
@@ -73,7 +73,11 @@ std::vector<std::string> GuestLog::take_lines_of(Seq seq) {
         const bool is_of_call =
             record.node == event.node && (position == input || record.cause == input);
         if (!is_of_call || !may_have_lines(record)) continue;
-        for (const std::string_view line : lines_of(trace_.text_of(position)))
+        std::string text(trace_.text_of(position));
+        // A stall's text is a place in the code, which shouldn't pass for the Raft's own words.
+        if (has_kind(record, TraceKind::stalled) && !text.empty())
+            text.insert(0, "(Whitewater) a thread stalls in ");
+        for (const std::string_view line : lines_of(text))
             if (!line.empty() && lines.size() < max_lines) lines.emplace_back(line);
     }
     return lines;
