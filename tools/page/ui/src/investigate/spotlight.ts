@@ -41,7 +41,8 @@ export class Spotlight {
       .flatMap((id) => run.operations.of(id) ?? []);
     this.faults = influencesOn(run, this);
     this.anchors = distinct([
-      ...events, ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
+      ...events,
+      ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
       ...this.operations.map(({ invoke }) => invoke),
       ...this.faults.map(({ fault, seq }) => seq || fault.on),
     ]);
@@ -73,7 +74,8 @@ export class Spotlight {
   // if there is none, or if a later delivery may be the real reason.
   private inputBehind(seq: Seq): Seq {
     const { cause, node } = this.run.trace.events;
-    for (let event = seq; isServer(node[event]) && node[event] === node[seq]; event = cause[event]) {
+    if (!isServer(node[seq])) return 0;
+    for (let event = seq; node[event] === node[seq]; event = cause[event]) {
       const kind = this.run.kindName(event);
       if (kind === 'deliver')
         return lastUpTo(this.run.kinds.byNode('deliver')(node[seq]), seq) === event ? event : 0;

@@ -55,8 +55,8 @@ function crashes(run: Run, { events, decisive }: Evidence): Influence[] {
   return after ? [...before, ...faultBehind(run, after, 'brings down')] : before;
 }
 
-// Returns the first arrival of the request that a server answers at `seq`, or 0. A leader may take a
-// read while it is cut off, and serve it long after the network has healed.
+// Returns the first arrival of the request that a server answers at `seq`, or 0. A leader may take
+// a read while it is cut off, and serve it long after the network has healed.
 function requestBehind(run: Run, seq: Seq): Seq {
   const { node, op } = run.trace.events;
   if (op[seq] === 0) return 0;

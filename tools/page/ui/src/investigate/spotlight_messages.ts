@@ -16,9 +16,9 @@ export interface Influence {
 const faultsByLoss: Record<string, string[]> = { cut: ['cut', 'partition'], rule: ['drop'] };
 const mostSendsSearched = 20_000;
 
-// Returns the faults that lost, duplicated, or delayed a message up to `end`, which is its delivery,
-// its loss, or an event at which it is still in flight. The trace doesn't say which messages
-// `hold any 5%` picks, so such a fault counts only if no other explains the effect.
+// Returns the faults that lost, duplicated, or delayed a message up to `end`, which is its
+// delivery, its loss, or an event at which it is still in flight. The trace doesn't say which
+// messages `hold any 5%` picks, so such a fault counts only if no other explains the effect.
 export function onMessage(run: Run, send: Seq, end: Seq): Influence[] {
   const { b, msg, node, peer, time } = run.trace.events;
   const blame = (verb: string, seq: Seq, kinds: string[]) => {
@@ -49,7 +49,7 @@ export function onMessage(run: Run, send: Seq, end: Seq): Influence[] {
 
 // Returns the faults behind the last message that would have told a server something that it
 // doesn't know at its event `seq`. Say n1 sends n2 a snapshot up to entry 5, which a fault holds.
-// Then n2 fails on a heartbeat with commit index 5. The heartbeat is on time, but the fault matters.
+// Then n2 fails on a heartbeat with commit index 5. That is on time, but the fault matters.
 export function withheldFrom(run: Run, seq: Seq): Influence[] {
   const { node, peer } = run.trace.events;
   const sends = run.kinds.of('send');
