@@ -16,6 +16,7 @@ export class Spotlight {
   readonly decisive: Seq; // the wrong decision or, if none is known, the symptom
   readonly end: Seq; // the harm or the last event; nothing later can have caused either
   readonly server: number; // of the decisive event; 0: the explanation names no cause
+  readonly input: Seq; // the delivery that led to the decisive event; 0: none is known
   readonly arrivals: Seq[]; // the delivery or loss of each message
   readonly operations: Operation[];
   readonly faults: Influence[];
@@ -31,8 +32,8 @@ export class Spotlight {
     this.end = Math.max(verdictEvent, ...events);
     const isCause = report.opening?.gist && this.decisive === report.cause;
     this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
-    this.arrivals =
-      distinct([...events.map((seq) => this.arrivalOf(seq)), this.inputBehind(this.decisive)]);
+    this.input = this.inputBehind(this.decisive);
+    this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
     const writes =

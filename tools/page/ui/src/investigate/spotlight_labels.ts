@@ -20,14 +20,15 @@ export interface Label {
 // Returns the labels of the events on the lanes, the decisive one first.
 export function eventLabels({ run, report, spotlight, verdictEvent }: Model): Label[] {
   const { arrivals, decisive, events, operations, server } = spotlight;
-  const { time } = run.trace.events;
+  const { op, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
     : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
   const unlisted = [
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
-    ...arrivals.filter((end) =>
-      end < decisive || (end <= spotlight.end && remarksOn(run, end).length > 0)),
+    ...arrivals.filter((end) => end <= spotlight.end && remarksOn(run, end).length > 0),
+    // A client's request already has the label of its operation.
+    op[spotlight.input] === 0 ? spotlight.input : 0,
   ];
   const lacksFault = spotlight.faults.length === 0 && run.faults.between(1, decisive).length > 0;
   const seqs = [...new Set([decisive, ...events, ...unlisted])];
