@@ -85,13 +85,13 @@ TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
 
 TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
     const std::string out = new_folder();
-    const char* harm = " leads to durability.";
+    const char* harm = "In another run, the same violation leads to durability.";
     expect_result(explore({"@election/a_leader_emerges", "--set", "mutation=ack_before_fsync",
                            "--seeds", "1..1", "--out", out}),
                   1, harm);
     const std::string folder = fs::directory_iterator(out + "/failures")->path();
-    for (const std::string& file : {folder + "/REPORT.md", out + "/index.html"})
-        EXPECT_NE(contents(file).find(harm), std::string::npos) << file;
+    EXPECT_NE(contents(folder + "/REPORT.md").find("It leads to durability."), std::string::npos);
+    EXPECT_NE(contents(out + "/index.html").find(harm), std::string::npos);
     expect_result(result_of(run_command, {folder + "/harm/shrunk.scenario"}), 1, "durability");
 
     fs::remove(folder + "/harm.txt");
