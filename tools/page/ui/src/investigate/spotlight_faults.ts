@@ -30,7 +30,7 @@ export function influencesOn(run: Run, evidence: Evidence): Influence[] {
   const { msg, node } = run.trace.events;
   const { decisive, events } = evidence;
   const arrivals = evidence.arrivals.filter((end) => end <= evidence.end);
-  const actions = [decisive, ...events, ...arrivals, requestBehind(run, decisive)]
+  const actions = [...new Set([decisive, ...events, ...arrivals, requestBehind(run, decisive)])]
     .filter((seq) => isServer(node[seq]));
   const found = [
     ...arrivals.flatMap((end) => onMessage(run, msg[end], end)),
@@ -60,7 +60,8 @@ function crashes(run: Run, { events, decisive }: Evidence): Influence[] {
 function requestBehind(run: Run, seq: Seq): Seq {
   const { node, op } = run.trace.events;
   if (op[seq] === 0) return 0;
-  return run.kinds.byNode('deliver')(node[seq]).find((arrival) => op[arrival] === op[seq]) ?? 0;
+  return run.eventsAt(node[seq])
+    .find((event) => op[event] === op[seq] && run.kindName(event) === 'deliver') ?? 0;
 }
 
 // Returns the pause from which the server has just woken up, with all its inputs at once.

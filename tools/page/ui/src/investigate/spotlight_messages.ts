@@ -60,8 +60,9 @@ export function withheldFrom(run: Run, seq: Seq): Influence[] {
     const hasArrived = end === run.messages.end[send] && !run.messages.isLost(send);
     const news = hasArrived ? '' : newsIn(run, send, seq - 1);
     const found = news ? onMessage(run, send, end) : [];
+    if (found.length === 0) continue;
     const lack = `; ${nameOf(node[seq])} lacks ${news}`;
-    if (found.length > 0) return found.map((one) => ({ ...one, effect: one.effect + lack }));
+    return found.map((one) => ({ ...one, effect: one.effect + lack }));
   }
   return [];
 }
