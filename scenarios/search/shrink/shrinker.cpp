@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "kv/trace_schema.hpp"
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/missing_features.hpp"
@@ -113,6 +114,7 @@ std::optional<Shrunk> Shrinker::shrink(const Scenario& failing, Mark mark_of) {
 
 void Shrinker::shrink_best() {
     most_events_ = 2 * best_.events + 2'000;
+    remove_chunks();
     // First, only the faults become single steps, because that leaves the run as it is.
     write_plainly(Loads::kept);
     write_phase(0);
@@ -125,6 +127,8 @@ void Shrinker::shrink_best() {
     }
     simplify(few_seeds);
     write_plainly(Loads::written_out);
+    simplify(0);
+    remove_chunks();  // the operations of a load may have made it long
     do {
         simplify(few_seeds);
     } while (write_phase(many_seeds) || write_phase(most_seeds_without_phase));
@@ -186,6 +190,24 @@ void Shrinker::find_earlier_failure() {
     // Those runs ended early and had no liveness phase, so the whole ones may fail differently.
     most_events_ = default_max_events;
     adopt_first(earlier);
+}
+
+// Removes the steps that begin after the failure, and the liveness phase.
+void Shrinker::end_at_failure() {
+    if (needs_phase(best_.finding) || executor_.is_interrupted()) return;
+    const sim::Trace trace = executor_.record(best_.scenario);
+    const sim::Seq last = at_its_last_event(best_.finding, trace).event;
+    std::size_t begun = 0;  // a `repeat` block makes this too large, which only keeps more steps
+    for (const sim::Record& event : trace.records)
+        if (event.seq <= last && has_kind(event, kv::TraceKind::step)) ++begun;
+    Scenario shorter = best_.scenario;
+    if (begun > shorter.steps.size()) return;
+    shorter.steps.resize(begun);
+    Draft ending = draft_of(shorter);
+    ending.setup.liveness = LivenessScope::off;
+    // With another seed, the failure may come a little later.
+    ending.rest = ending.rest + ending.setup.raft.election.max;
+    adopt_first({ending}, 0);
 }
 
 void Shrinker::write_plainly(Loads loads) {
@@ -280,6 +302,7 @@ void Shrinker::simplify_once(std::uint64_t other_seeds) {
     };
     const std::uint64_t for_details = std::min<std::uint64_t>(other_seeds, 1);  // they are many
     remove_steps(other_seeds);
+    if (executor_.is_interrupted()) return;  // even making the variants of many steps takes seconds
     exhaust(other_seeds, with_fewer_machines);
     if (best_.finding.id.starts_with("storage.")) exhaust(0, with_gentler_crashes);
     exhaust(std::min(other_seeds, few_seeds), with_default_settings);
@@ -370,7 +393,7 @@ std::optional<std::size_t> Shrinker::adopt_first(const std::vector<Draft>& draft
     std::vector<Scenario> candidates;
     std::vector<std::size_t> origins;  // the index of each candidate's draft
     const std::size_t unwritten = unwritten_values(best_.scenario).size();
-    for (std::size_t i = 0; i < drafts.size(); ++i) {
+    for (std::size_t i = 0; i < drafts.size() && !executor_.is_interrupted(); ++i) {
         const std::string text = print(with_seed(scenario_of(drafts[i]), Setup().seed));
         const std::uint64_t hash = hash_text(text);
         std::vector<std::uint64_t> seeds;

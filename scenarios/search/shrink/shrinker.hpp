@@ -93,6 +93,11 @@ class Shrinker {
 
     void find_earlier_failure();
     void shrink_best();
+    void end_at_failure();
+    // These three are in chunks.cpp.
+    void remove_chunks();
+    bool keep_one_chunk(std::uint64_t other_seeds);
+    bool remove_some_chunks(std::uint64_t other_seeds);
     void start_again_with_three_servers();  // in second_start.cpp
     void write_plainly(Loads loads);
     bool write_phase(std::uint64_t other_seeds);

@@ -8,6 +8,7 @@
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/search/shrink/shrunk_text.hpp"
 #include "scenarios/search/shrink/simpler.hpp"
+#include "scenarios/search/swarm/chains/chain.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/support/project_file.hpp"
 
@@ -223,6 +224,10 @@ class ImpatientExecutor : public LocalExecutor {
         });
     }
     bool is_interrupted() override { return left_ == 0; }
+    bool is_applicable(const Scenario&) const override {
+        EXPECT_GT(left_, 0U) << "a candidate was prepared after the interrupt";
+        return true;
+    }
 
   private:
     std::uint64_t left_;
@@ -239,6 +244,47 @@ TEST(Shrinker, ReturnsTheShortestScenarioSoFarIfInterrupted) {
         ASSERT_FALSE(result.findings.empty()) << runs;
         EXPECT_EQ(result.findings.front().signature, shrunk->finding.signature);
     }
+}
+
+// Returns the next chain after `seed` that has over 300 steps and fails late, and advances `seed`.
+Scenario next_long_failed_chain(const std::string& bug, std::uint64_t& seed) {
+    Swarm swarm;
+    swarm.base = scenario_in("mutation " + bug + "\nwait 1s\n");
+    swarm.base.steps.clear();
+    while (true) {
+        ++seed;
+        Scenario chain = random_chain(Draws(Key(seed)), swarm, seed);
+        if (chain.steps.size() <= 300) continue;
+        const RunResult result = run_alone(chain);
+        if (result.verdict == Verdict::safety && result.findings[0].event > 4'000) return chain;
+    }
+}
+
+TEST(Shrinker, SpendsFewEventsWhileAChainIsLong) {
+    // Counts the events of all candidates that are still long.
+    struct Counting : LocalExecutor {
+        void run(const std::vector<Scenario>& scenarios, const Bounds& bounds,
+                 const std::function<bool(const RunResult&)>& next) override {
+            std::size_t i = 0;
+            LocalExecutor::run(scenarios, bounds, [&](const RunResult& result) {
+                if (scenarios[i++].steps.size() > 60) events += result.figures.records;
+                return next(result);
+            });
+        }
+        std::uint64_t events = 0;
+    } executor;
+    std::uint64_t events_of_chains = 0;
+    std::uint64_t seed = 0;
+    for (int count = 0; count < 3; ++count) {
+        const Scenario chain = next_long_failed_chain("fig8_commit_old_term", seed);
+        const RunResult original = run_alone(chain);
+        events_of_chains += original.figures.records;
+        const Shrunk shrunk = Shrinker(executor).shrink(chain).value();
+        const std::string text = to_text(shrunk);
+        EXPECT_LE(shrunk.scenario.steps.size(), 15U) << text;
+        EXPECT_EQ(run_alone(scenario_in(text)).findings.at(0).id, original.findings[0].id) << text;
+    }
+    EXPECT_LE(executor.events / events_of_chains, 30U);
 }
 
 }  // namespace
