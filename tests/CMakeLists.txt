@@ -281,7 +281,7 @@ foreach(part Examples Failures Projects)
 endforeach()
 
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
-foreach(part Folder Debugger Recording Sanitizers)
+foreach(part Folder Fixes Debugger Recording Sanitizers)
   whitewater_script(failure/${part} failure TIER ci
     COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
 endforeach()

@@ -71,6 +71,7 @@ Json verdict_json(const Scenario& scenario, const RunResult& result, const Failu
     Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
     json["format"] = folder_format_version;
     json["options"] = json_of(origin.options);
+    if (!origin.behind.empty()) json["options"]["behind"] = origin.behind;
     if (!origin.raft_flags.empty()) json["raft_flags"] = origin.raft_flags;
     if (!origin.source.is_empty()) json["raft_source"] = source_json(origin.source, folder);
     if (!origin.test_command.empty()) json["test_command"] = origin.test_command;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,9 @@ struct FailureOrigin {
     bool needs_test = false;     // only the test program can repeat the failure
     OptionValues defaults{};     // the default values of the adapter's options
     bool is_course_lab = false;  // the Raft is a student's solution of MIT's lab
+    // The IDs in `options.known` that no user has declared. They are other failures of the run,
+    // which would hide this one.
+    std::set<std::string> behind{};
 };
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.

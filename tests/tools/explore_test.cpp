@@ -371,7 +371,8 @@ TEST(Replay, JudgesAFailedStepOnlyInItsOwnScenario) {
     const std::string out = new_folder();
     ASSERT_EQ(explore({file, "--seeds", "1", "--out", out}).code, 5);
     const std::string folder = fs::directory_iterator(out + "/failures")->path();
-    EXPECT_EQ(result_of(replay_command, {folder, "--set", "raft election=200ms..400ms"}).code, 0);
+    expect_result(result_of(replay_command, {folder, "--set", "raft election=200ms..400ms"}), 0,
+                  "the failure is gone");
 }
 
 TEST(Replay, DoesNotCallAnExcusedFailureGone) {

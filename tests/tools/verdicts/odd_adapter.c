@@ -35,6 +35,9 @@ static void tick(server *s) {
     if (is("syncs"))
         for (int i = 0; i < 8; ++i) s->harness->save(s->harness, &nothing);
     if (is("overwrites") && s->ticks == 4) --s->last, append(s, WW_CONFIGURATION, (ww_bytes){"x", 1});
+    if (is("erases") && s->ticks == 4)
+        s->harness->save(s->harness, &(ww_save){sizeof nothing, 0, s->term});
+    if (is("quits") && s->ticks == 6) s->harness->fail(s->harness, "too many ticks");
     if (is("aborts") && s->ticks == 6) abort();
 }
 

@@ -195,6 +195,12 @@ void add_simulation_options(po::options_description& options) {
     add_fail_on_option(options);
 }
 
+SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::string>& ids) {
+    for (const std::string& id : ids)
+        if (options.known.insert(id).second) options.undeclared.insert(id);
+    return options;
+}
+
 std::set<std::string> known_option_values(const Parsed& parsed) {
     const std::vector<std::string> known =
         parsed.has("known") ? parsed.options["known"].as<std::vector<std::string>>()

@@ -47,10 +47,15 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     std::string upgrade_from;                    // names the old version, which choose_raft() opens
     std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
     std::string failure_saved_by;  // the version of Whitewater, if the command repeats a failure
+    std::set<std::string> undeclared;  // the IDs in `known` that only with_known_ids() has added
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
 };
+
+// Returns the options with further known IDs, so that a run shows the failure behind them. It notes
+// those that the user hasn't declared.
+SimulationOptions with_known_ids(SimulationOptions options, const std::set<std::string>& ids);
 
 void add_simulation_options(boost::program_options::options_description& options);
 

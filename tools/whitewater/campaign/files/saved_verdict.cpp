@@ -56,6 +56,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         if (saved.id == scenarios::failed_property) saved.of_property = property_in(finding);
         saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
+        saved.behind = json.at("options").value("behind", std::set<std::string>());
     });
     if (!errors.empty()) return errors;
     return saved;

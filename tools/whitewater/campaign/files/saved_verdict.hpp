@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -36,8 +37,9 @@ struct SavedVerdict {
     std::string symptom;               // the ID with which the failure began; may be empty
     // For a failure of a test's own property, which only that test could find again.
     std::optional<scenarios::Finding> of_property;
-    std::string fingerprint;  // of the run, in hexadecimal digits
-    std::string saved_by;     // the version of Whitewater
+    std::string fingerprint;       // of the run, in hexadecimal digits
+    std::string saved_by;          // the version of Whitewater
+    std::set<std::string> behind;  // as in FailureOrigin
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/judge.hpp"
@@ -41,9 +42,9 @@ constexpr const char* undecided_property = "property.undecided";
 
 class Replay {
   public:
-    Replay(const FailureFile& found, const FailureFile& shrunk, const RunCommandOptions& options,
+    Replay(const FailureFile& found, const FailureFile& shrunk, RunCommandOptions options,
            ReplayedRaft raft)
-        : failure_(found), shrunk_(shrunk), options_(options), raft_(raft) {}
+        : failure_(found), shrunk_(shrunk), options_(std::move(options)), raft_(raft) {}
 
     // Repeats the failure, prints how far the run has drifted from the saved one and how it ends,
     // and returns the exit code. It ends with a summary of that one run, as `run` does.
@@ -101,8 +102,12 @@ class Replay {
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
-            if (seems_gone && !is_of_step && options_.scenarios.size() > 1)
-                try_other_scenarios(shown, result);
+            if (seems_gone && options_.scenarios.size() > 1) try_other_scenarios(shown, result);
+            if (!has_saved_failure(result) && forget_undeclared()) {
+                result = result_in_new_process(shown, options_);
+                if (shrunk_result) shrunk_result = result_in_new_process(shrunk, options_);
+            }
+            if (is_gone_ && result.verdict == Verdict::vacuous) count_as_passed(result);
             if (!shrunk_result) return false;
             // The shrunk run may stand in only if both runs have the saved failure, or both pass.
             if (has_saved_failure(result)) {
@@ -137,8 +142,37 @@ class Replay {
         return result;
     }
 
+    // Returns true if the run fails with the saved finding, or has the one with which that failure
+    // began. The latter counts even if a worse failure sets the verdict.
     bool has_saved_failure(const RunResult& result) const {
-        return !result.findings.empty() && failure_.saved.is_about(result.findings.front());
+        const SavedVerdict& saved = failure_.saved;
+        const auto is_symptom = [&saved](const scenarios::Finding& finding) {
+            return saved.symptom.empty() ? saved.is_about(finding) : finding.id == saved.symptom;
+        };
+        if (std::any_of(result.findings.begin(), result.findings.end(), is_symptom)) return true;
+        return !result.findings.empty() && saved.is_about(result.findings.front());
+    }
+
+    // A server erases its vote, and later crashes. The folder of the vote has the crash as known,
+    // or that would set the verdict. Once the vote is fixed, the crash must count again. Returns
+    // true if that changes the options.
+    bool forget_undeclared() {
+        for (const std::string& id : options_.undeclared) options_.known.erase(id);
+        return !std::exchange(options_.undeclared, {}).empty();
+    }
+
+    // After a fix, a step may have no effect, or a declared failure may end the run. Neither fails
+    // the replay, whose question is only whether its own failure is gone.
+    void count_as_passed(RunResult& result) {
+        remark_ += fmt::format("the original run is incomplete: {}\n",
+                               printable(result.findings.front().sentence));
+        result.verdict = Verdict::passed;
+        result.findings.clear();
+    }
+
+    // Returns false if the run has ended too early to show that the failure is gone.
+    bool gets_far_enough(const RunResult& result) const {
+        return result.verdict == Verdict::passed || result.figures.records >= failure_.saved.event;
     }
 
     // Returns true if the saved failure would no longer fail a run, because it is now marked as
@@ -173,14 +207,21 @@ class Replay {
     }
 
     // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
-    // the failure, it replaces `shown` and `result`.
+    // the failure, it replaces `shown` and `result`. A failed step fits only its original run, so
+    // it gets no others.
     void try_other_scenarios(Scenario& shown, RunResult& result) {
+        bool has_evidence = gets_far_enough(result);
+        if (failure_.saved.is_of_step) {
+            is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
+            if (is_gone_) remark_ = "the failure is gone\n";
+            return;
+        }
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
         for (std::uint64_t seed = 1; seed <= other_seeds_to_try; ++seed)
             forms.emplace_back(options_.scenarios.back()).setup.seed = seed;
         std::size_t tried = 0;
         std::uint64_t events = 0;
-        const auto is_gone = [&] {
+        const auto has_tried_enough = [&] {
             return tried == forms.size() || (tried >= enough_long_runs && events >= enough_events);
         };
         // The results arrive in the order of `forms`, so `tried` is the index of the current one.
@@ -189,7 +230,8 @@ class Replay {
             if (!has_saved_failure(other)) {
                 ++tried;
                 events += other.figures.records;
-                return !is_gone();
+                has_evidence |= gets_far_enough(other);
+                return !has_tried_enough();
             }
             shown = forms[tried];
             result = other;
@@ -198,12 +240,17 @@ class Replay {
         });
         if (has_saved_failure(result))
             remark_ = "the original run no longer fails in this way, but a similar one does\n";
-        else if (is_gone() && raft_ == ReplayedRaft::other)  // its timing may only hide the failure
+        if (!has_tried_enough()) return;
+        if (raft_ == ReplayedRaft::other) {  // its timing may only hide the failure
             remark_ = printable_lines(
                 verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
-        else if (is_gone())
+        } else if (has_evidence) {
+            is_gone_ = true;
             remark_ = fmt::format(
                 "the failure is gone, and {} similar runs don't reproduce it either\n", tried);
+        } else {
+            remark_ = "can't tell whether the failure is gone, because every run ends too early\n";
+        }
     }
 
     // Prints the result of the chosen run, says if it is another failure than the saved one, and
@@ -229,7 +276,10 @@ class Replay {
             print_wrapped(headline(scenario, result) + "\n" + exemption_lines(printed.exemptions));
         const bool is_another = has_failed && !has_saved_failure(result) &&
                                 result.findings.front().id != undecided_property;
-        if (is_another && !failure_.saved.id.empty())
+        if (has_failed && is_gone_)
+            print_wrapped(printable_lines(fmt::format("{} is gone; the next failure is {}\n",
+                                                      failure_.saved.id, result.findings[0].id)));
+        else if (is_another && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && options_.verbose && !options_.explain && !failure_.saved.of_property)
             next_command_ = advice_to_explain;
@@ -243,8 +293,9 @@ class Replay {
 
     const FailureFile& failure_;
     const FailureFile& shrunk_;
-    const RunCommandOptions& options_;
+    RunCommandOptions options_;
     ReplayedRaft raft_;
+    bool is_gone_ = false;
     std::string remark_;  // says whether other scenarios or seeds still fail
     PoolExecutor executor_{options_, [] {}};
     std::string next_command_;  // the command to suggest after a failure

@@ -213,7 +213,9 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
     // failure would seem to be gone.
     if (file.is_trace || !file.folder.empty()) options.known = known_option_values(parsed);
     const VerdictOptions& saved = file.saved.options;
-    options.known.insert(saved.known.begin(), saved.known.end());
+    for (const std::string& id : saved.known)
+        if (options.known.insert(id).second && file.saved.behind.contains(id))
+            options.undeclared.insert(id);
     options.strict |= saved.strict;
     options.fail_idle |= saved.fail_idle;
     if (!options.fail_on) options.fail_on = saved.fail_on;

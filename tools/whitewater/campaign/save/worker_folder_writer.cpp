@@ -61,9 +61,11 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     scenarios::SavedOptions saved = static_cast<const scenarios::SavedOptions&>(options);
     std::erase_if(saved.settings,
                   [](const std::string& setting) { return !setting.starts_with("inert="); });
-    if (options.guest == nullptr) return {saved};
-    scenarios::FailureOrigin origin{saved, options.raft(), options.guest->source(),
-                                    options.terms.flags()};
+    scenarios::FailureOrigin origin{.options = saved, .behind = options.undeclared};
+    if (options.guest == nullptr) return origin;
+    origin.raft = options.raft();
+    origin.source = options.guest->source();
+    origin.raft_flags = options.terms.flags();
     origin.defaults = defaults_of(&options.guest->raft());
     origin.is_course_lab = scenarios::is_course_lab(options.guest->raft());
     return origin;
