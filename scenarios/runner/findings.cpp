@@ -50,6 +50,8 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
+    if (failure.kind == "exit" || (failure.kind == "abort" && text.empty()))
+        finding.exit_path = exit_path_in(failure.frames);
     // All panics of a kit share one ID. --known still takes the specific one, through `old_id`.
     if (is_adapter_kit_panic(crash, failure.frames))
         finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");

@@ -72,6 +72,9 @@ struct Finding {
     std::string hint{};    // a likely cause for which the run has evidence; it decides nothing
     Subcase subcase{};
     std::string message{};  // the reason with which a server stopped, such as its panic
+    // For a server that exits or aborts without a message: the function that does so, after its
+    // caller, as in "load_log > give_up". It tells apart bugs that share the ID.
+    std::string exit_path{};
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;

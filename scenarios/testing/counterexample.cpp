@@ -147,7 +147,8 @@ std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
     const auto note_improvement = [&progress](const scenarios::Shrunk& best) {
         progress.note_steps(best.scenario.steps.size());
     };
-    return scenarios::Shrinker(executor, note_improvement).shrink(scenario, scenarios::symptom_in);
+    return scenarios::Shrinker(executor, note_improvement)
+        .shrink(scenario, scenarios::beginning_of);
 }
 
 std::string folder_of_test(const std::string& name) {

@@ -47,7 +47,7 @@ class FailedRuns {
     // Counts the run in its bucket, and keeps it if it is among the first of that bucket.
     void add(FailedRun failed) {
         constexpr std::size_t runs_per_bucket = 200;
-        std::string key = failed.finding.id + ' ' + failed.pattern.symptom;
+        std::string key = failed.finding.id + ' ' + beginning_of_pattern(failed.pattern);
         for (const std::string& id : failed.pattern.later) key += ' ' + id;
         for (const std::string& name : failed.pattern.ingredients)
             if (kind_of_ingredient(name) == IngredientKind::feature) key += ' ' + name;

@@ -41,6 +41,18 @@ const Finding& earliest_finding(const RunResult& result) {
     return *first;
 }
 
+std::string beginning_of(const RunResult& result) {
+    const Finding& first = earliest_finding(result);
+    return beginning_of_pattern({.symptom = first.id, .ingredients = ingredients_of(first)});
+}
+
+std::string beginning_of_pattern(const FailurePattern& pattern) {
+    for (const std::string& name : pattern.ingredients)
+        if (kind_of_ingredient(name) == IngredientKind::exit_path)
+            return pattern.symptom + " " + name;
+    return pattern.symptom;
+}
+
 Ingredients ingredients_of(const RunResult& result, const sim::Trace& trace, const Setup& setup,
                            const GuestRaft* guest) {
     Ingredients ingredients = ingredients_of(trace, earliest_finding(result));

@@ -28,6 +28,10 @@ const Finding& earliest_finding(const RunResult& result);
 inline std::string symptom_in(const RunResult& result) {
     return earliest_finding(result).id;
 }
+// Returns the symptom and its exit path, which a shrunk run must share with the original one.
+std::string beginning_of(const RunResult& result);
+// Does the same for a pattern. Failures that began differently are never in one group.
+std::string beginning_of_pattern(const FailurePattern& pattern);
 
 // Returns what the run went through up to its earliest finding, such as a snapshot, and its notable
 // settings. `guest` is null for our Raft.

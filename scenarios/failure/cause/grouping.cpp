@@ -60,6 +60,7 @@ void describe(CauseGroup& group) {
     std::erase_if(cause.needs, [&group](const std::string& name) {
         if (kind_of_ingredient(name) == IngredientKind::default_option)
             return group.runs.size() < runs_to_trust_a_default;
+        if (kind_of_ingredient(name) == IngredientKind::exit_path) return false;
         return group.shrunk && !group.shrunk->contains(name);
     });
     for (const FailedRun* run : group.runs) {
@@ -113,7 +114,7 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
 // groups of the most frequent ID come first.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
     std::map<std::string, RunList> by_symptom;
-    for (const FailedRun* run : runs) by_symptom[run->pattern.symptom].push_back(run);
+    for (const FailedRun* run : runs) by_symptom[beginning_of_pattern(run->pattern)].push_back(run);
     std::multimap<std::uint64_t, RunList, std::greater<>> by_size;
     for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), alike);
 

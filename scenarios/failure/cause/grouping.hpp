@@ -3,7 +3,8 @@
 // A search may fail 500 times for three bugs, and a user wants three reports. The finding that sets
 // a run's verdict can't tell the bugs apart: one unsaved vote ends as two leaders in one run, and
 // as a lost write in the next. So failures are compared by their symptom, the ID of their earliest
-// finding. Failures with different symptoms are never in the same group.
+// finding. Failures with different symptoms are never in the same group. Nor are two servers that
+// exit without a message through different callers of one function, although they share an ID.
 //
 // One symptom may still have several causes, so each run also has ingredients (ingredients.hpp).
 // Features, such as a snapshot or a learner, and options that differ from their defaults can tell

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "scenarios/runner/guest_raft.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {
 
@@ -15,6 +16,7 @@ namespace {
 constexpr std::string_view chosen_prefix = "option ";
 constexpr std::string_view default_prefix = "default ";
 constexpr std::string_view operation_prefix = "do ";  // as in the step "do compact"
+constexpr std::string_view exit_prefix = "exit ";
 
 struct IngredientRow {
     std::string_view name;
@@ -96,12 +98,31 @@ Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
     return ingredients;
 }
 
+Ingredients ingredients_of(const Finding& first) {
+    if (first.exit_path.empty()) return {};
+    return {std::string(exit_prefix) + first.exit_path};
+}
+
 IngredientKind kind_of_ingredient(std::string_view name) {
+    if (name.starts_with(exit_prefix)) return IngredientKind::exit_path;
     if (name.starts_with(chosen_prefix)) return IngredientKind::option;
     if (name.starts_with(default_prefix)) return IngredientKind::default_option;
     if (name.starts_with(operation_prefix)) return IngredientKind::feature;
     const IngredientRow* row = ingredient_row(name);
     return row == nullptr ? IngredientKind::circumstance : row->kind;
+}
+
+std::vector<std::string_view> plain_ingredient_names() {
+    std::vector<std::string_view> names;
+    names.reserve(ingredient_rows.size());
+    for (const IngredientRow& row : ingredient_rows) names.push_back(row.name);
+    return names;
+}
+
+Ingredients without_kind(Ingredients ingredients, IngredientKind kind) {
+    std::erase_if(ingredients,
+                  [kind](const auto& name) { return kind_of_ingredient(name) == kind; });
+    return ingredients;
 }
 
 std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind) {
@@ -112,14 +133,15 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 std::string ingredient_words(std::string_view name) {
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
     if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
-    return fmt::format("'{}'", name.substr(name.find(' ') + 1));
+    const char* opening = name.starts_with(exit_prefix) ? "an exit through " : "";
+    return fmt::format("{}'{}'", opening, name.substr(name.find(' ') + 1));
 }
 
 std::vector<std::string> main_ingredient_phrases(const Ingredients& ingredients) {
     constexpr std::size_t enough = 3;  // no circumstance is added once there are this many phrases
     std::vector<std::string> words;
     for (const std::string& name : ingredients)
-        if (name.starts_with(chosen_prefix) || name.starts_with(operation_prefix))
+        if (starts_with_any(name, {chosen_prefix, operation_prefix, exit_prefix}))
             words.push_back(ingredient_words(name));
     const auto has = [&](std::string_view name) { return ingredients.contains(std::string(name)); };
     for (const IngredientRow& row : ingredient_rows) {

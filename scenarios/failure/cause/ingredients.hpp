@@ -25,13 +25,20 @@ Ingredients ingredients_of(const sim::Trace& trace, const Finding& first);
 // adapter's defaults are unknown, so it lists only the options that the setup names.
 Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest);
 
+// Returns the ingredient for Finding::exit_path, such as "exit load_log > give_up", or none.
+Ingredients ingredients_of(const Finding& first);
+
 enum class IngredientKind : std::uint8_t {
+    exit_path,       // the functions through which a server has exited without a message
     feature,         // a part of Raft with code of its own, which most runs never reach
     option,          // a setting or option with another value than its default
     default_option,  // an option with its default; shrinking can't tell whether that matters
     circumstance,    // anything else; many runs have it by chance
 };
 IngredientKind kind_of_ingredient(std::string_view name);
+// Returns the names of the features and circumstances. Other kinds of ingredients have a prefix.
+std::vector<std::string_view> plain_ingredient_names();
+Ingredients without_kind(Ingredients ingredients, IngredientKind kind);
 std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind);
 
 // Returns a phrase for an ingredient, such as "a crash during a save" for "crash_during_save".

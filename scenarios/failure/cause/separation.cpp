@@ -130,6 +130,7 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
                 failures[position].behind.insert(symptom);
         FailedRun& failure = failures.emplace_back();
         failure.pattern = {symptom, {}, current.ingredients, current.result.figures.records};
+        failure.pattern.ingredients.merge(ingredients_of(earliest_finding(current.result)));
         add_consequences(next.result, failures);
         failure.finding = worst_of(failure.pattern, current.result, next.result);
         failure.behind = known_before;

@@ -48,6 +48,8 @@ std::string function_in(std::string_view signature);
 bool is_helper(std::string_view frame);
 // Returns the first function that isn't a helper. It has no name if there is none.
 CrashPlace first_own_function(const std::vector<std::string>& frames);
+// Returns Finding::exit_path for this stack, whose top frame comes first.
+std::string exit_path_in(const std::vector<std::string>& frames);
 // Returns "panic: no entry", with the first line of the message. Either part may be empty.
 std::string crash_reason(std::string_view kind, std::string_view message);
 

@@ -207,6 +207,15 @@ CrashPlace first_own_function(const std::vector<std::string>& frames) {
     return {name, "", is_class ? outer.back() : ""};
 }
 
+std::string exit_path_in(const std::vector<std::string>& frames) {
+    std::vector<std::string> names;
+    // A frame without a symbol, such as "libmine.so+0x1a2b", changes with each edit.
+    for (const std::string& frame : frames)
+        if (names.size() < 2 && !is_helper(frame) && !has_any(frame, {"+0x"}))
+            names.insert(names.begin(), bare_name(frame));
+    return fmt::to_string(fmt::join(names, " > "));
+}
+
 std::string crash_reason(std::string_view kind, std::string_view message) {
     message = message.substr(0, message.find('\n'));
     return fmt::format("{}{}{}", kind, kind.empty() || message.empty() ? "" : ": ", message);

@@ -57,7 +57,7 @@ class Shrink {
         const auto shrink_with = [&](scenarios::Shrinker::Guard guard) {
             scenarios::Shrinker shrinker(executor_, [this](const Shrunk& best) { show(best); });
             shrinker.set_guard(std::move(guard));
-            return shrinker.shrink(failing, scenarios::symptom_in);
+            return shrinker.shrink(failing, scenarios::beginning_of);
         };
         if (!mixes_versions(failing)) return shrink_with({});
         const std::vector<scenarios::FailedRun> failures =

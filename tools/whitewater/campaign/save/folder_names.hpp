@@ -44,9 +44,9 @@ class FolderNames {
     void release(const std::string& folder) { taken_folders_.erase(folder); }
 
   private:
-    using Kind = std::pair<std::string, std::string>;  // an ID, and the ID with which it began
+    using Kind = std::pair<std::string, std::string>;  // an ID, and how its failure began
     Kind kind_of(const scenarios::FailedRun& failed) const {
-        return {failed.finding.id, options_.has_causes ? failed.pattern.symptom : ""};
+        return {failed.finding.id, options_.has_causes ? beginning_of_pattern(failed.pattern) : ""};
     }
     std::string fixed_folder(const scenarios::FailedRun& failed);
 

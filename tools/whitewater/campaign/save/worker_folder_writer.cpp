@@ -94,7 +94,7 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
     });
     shrinker.set_guard(std::move(guard));
-    return shrinker.shrink(scenario, scenarios::symptom_in);
+    return shrinker.shrink(scenario, scenarios::beginning_of);
 }
 
 void WorkerFolderWriter::add_unfinished(const FailureFolder& folder, const Shrunk& shrunk) {

@@ -54,8 +54,8 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     // The rest serves to group failures by cause, and to choose their examples. The project already
     // has the cause and an example of a kept failure.
     if (failed.is_kept) return;
-    RunId& first =
-        first_runs_.try_emplace({failed.finding.id, failed.pattern.symptom}, run).first->second;
+    const std::pair kind(failed.finding.id, beginning_of_pattern(failed.pattern));
+    RunId& first = first_runs_.try_emplace(kind, run).first->second;
     first = std::min(first, run);
     failed_runs_.add(failed);
 }

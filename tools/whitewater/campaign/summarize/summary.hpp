@@ -62,7 +62,8 @@ class Summary {
     scenarios::RunList failed_runs() { return failed_runs_.all(); }
     // Returns true if no earlier run has a failure that has this ID and began in the same way.
     bool is_first(const scenarios::FailedRun& failed) const {
-        return first_runs_.at({failed.finding.id, failed.pattern.symptom}) == failed.run;
+        return first_runs_.at({failed.finding.id, beginning_of_pattern(failed.pattern)}) ==
+               failed.run;
     }
     // Returns true if the campaign has failed, whatever its further runs do.
     bool has_failure() const { return total_.failed > 0 || !other_problems_.empty(); }
@@ -137,7 +138,7 @@ class Summary {
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
     // By scenario and ID.
     std::map<std::pair<std::size_t, std::string>, CampaignProblem> failed_;
-    // By a failure's ID and the ID with which it began.
+    // By a failure's ID and how it began.
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
     scenarios::FailedRuns failed_runs_;

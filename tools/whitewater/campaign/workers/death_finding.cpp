@@ -1,6 +1,7 @@
 // Turns the crash, exit, or hang of a worker into a finding with an ID and a sentence.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
@@ -46,12 +47,20 @@ std::string signal_word(int signal) {
     return fmt::format("signal_{}", signal);
 }
 
+// Returns true if the stack may name a place in the ID. That of exit() never has, and IDs don't
+// change.
+bool has_crash_stack(const Death& death) {
+    return !death.top_frames.empty() && death.cause != Death::Cause::exit;
+}
+
 // Takes the crash's location from the stack if it has none, or only a helper such as check(bool).
 CrashReport with_stack(CrashReport crash, const Death& death) {
-    if (death.top_frames.empty()) return crash;
+    if (!has_crash_stack(death)) return crash;
+    const std::vector<std::string>& frames = death.top_frames;
     if (crash.place.name.empty() || scenarios::is_helper(crash.place.name))
-        crash.place.name = death.top_frames.back();
-    if (crash.old_place.name.empty()) crash.old_place.name = death.top_frames.front();
+        crash.place.name =
+            *std::find_if_not(frames.begin(), frames.end() - 1, scenarios::is_helper);
+    if (crash.old_place.name.empty()) crash.old_place.name = frames.front();
     return crash;
 }
 
@@ -120,11 +129,13 @@ Finding with_reason(Finding finding, const Death& death) {
     const auto reason_for_old_id = reason_in_output(death, scenarios::crash_in(death.output));
     // Use "Segmentation fault", and not signal_word()'s "sigsegv". Otherwise, a crash in a function
     // named "tick" would get crash.sigsegv_in_tick, the old ID for any crash during a tick.
-    const CrashReport signal{death.top_frames.empty() ? "" : ::strsignal(death.code)};
+    const CrashReport signal{has_crash_stack(death) ? ::strsignal(death.code) : ""};
     const CrashReport crash = with_stack(reason.value_or(signal), death);
     if (!crash.place.name.empty()) finding.sentence += " in " + crash.place.name;
     if (reason) finding.sentence += fmt::format(": {}", utf8_prefix(crash.reason, longest_reason));
     identify(finding, crash, with_stack(reason_for_old_id.value_or(signal), death));
+    if (!reason && (death.cause == Death::Cause::exit || death.code == SIGABRT))
+        finding.exit_path = scenarios::exit_path_in(death.top_frames);
     return finding;
 }
 

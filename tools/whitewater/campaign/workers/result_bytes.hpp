@@ -16,7 +16,8 @@ inline auto fields_of(scenarios::Finding& finding) {
     return std::tie(finding.verdict, finding.name, finding.sentence, finding.signature, finding.at,
                     finding.event, finding.where, finding.id, finding.servers, finding.entries,
                     finding.events, finding.operations, finding.summary, finding.gravity,
-                    finding.old_id, finding.facts, finding.hint, finding.subcase, finding.message);
+                    finding.old_id, finding.facts, finding.hint, finding.subcase, finding.message,
+                    finding.exit_path);
 }
 
 inline auto fields_of(scenarios::ExcusedFinding& excused) {

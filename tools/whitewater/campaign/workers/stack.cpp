@@ -22,25 +22,26 @@ namespace whitewater::tools {
 
 namespace {
 
-// The index of the frame that crashed. The signal handler and its trampoline come before it.
-constexpr std::size_t interrupted_frame = 2;
+// The index of the frame that crashed. note_stack(), the signal handler, and its trampoline come
+// before it.
+constexpr std::size_t interrupted_frame = 3;
 
 CrashStack* noted_stack = nullptr;
 
-// Handles a fatal signal: copies the stack to `noted_stack`, and then lets the signal end the
-// process. It leaves out Whitewater's own frames, because the crash's ID should name a function of
-// the Raft. A frame is stored as a file and an offset, which the main process turns into a name.
-void note_stack(int signal) {
+// Copies the stack to `noted_stack`, from the frame with the index `top` on. It leaves out
+// Whitewater's own frames, because the crash's ID should name a function of the Raft. A frame is
+// stored as a file and an offset, which the main process turns into a name.
+[[gnu::noinline]] void note_stack(std::size_t top) {
     std::array<void*, CrashStack::most_frames> addresses{};
     const auto count =
         static_cast<std::size_t>(::backtrace(addresses.data(), CrashStack::most_frames));
     Dl_info own_program{};
     ::dladdr(&noted_stack, &own_program);  // any address in Whitewater itself will do
     noted_stack->size = 0;
-    for (std::size_t i = interrupted_frame; i < count; ++i) {
+    for (std::size_t i = top; i < count; ++i) {
         // All frames but the top one hold return addresses, which may lie just past their function.
         // So look up the byte before.
-        const char* code = static_cast<const char*>(addresses[i]) - (i > interrupted_frame ? 1 : 0);
+        const char* code = static_cast<const char*>(addresses[i]) - (i > top ? 1 : 0);
         Dl_info object{};
         if (::dladdr(code, &object) == 0 || object.dli_fbase == own_program.dli_fbase) continue;
         CrashStack::Frame frame{};
@@ -49,6 +50,10 @@ void note_stack(int signal) {
         frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
         noted_stack->frames[noted_stack->size++] = frame;
     }
+}
+
+void on_fatal_signal(int signal) {
+    note_stack(interrupted_frame);
     std::raise(signal);  // the default action is back, so this ends the process
 }
 
@@ -119,11 +124,12 @@ void prepare_stack_walks() {
     ::backtrace(&top, 1);
 }
 
-// Installs note_stack() for each fatal signal that has no handler yet. The handler runs only once,
+// Installs a handler for each fatal signal that has no handler yet. The handler runs only once,
 // and on a stack of its own, so that it also works after a stack overflow.
 void note_stack_at_crash(CrashStack& stack) {
     static std::array<char, 65'536> handler_memory;
     noted_stack = &stack;
+    std::atexit([] { note_stack(0); });
     stack_t handler_stack{};
     handler_stack.ss_sp = handler_memory.data();
     handler_stack.ss_size = handler_memory.size();
@@ -131,16 +137,17 @@ void note_stack_at_crash(CrashStack& stack) {
     for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT}) {
         struct sigaction action {};
         if (::sigaction(signal, nullptr, &action) != 0 || action.sa_handler != SIG_DFL) continue;
-        action.sa_handler = note_stack;
+        action.sa_handler = on_fatal_signal;
         action.sa_flags = static_cast<int>(SA_ONSTACK | SA_RESETHAND);
         ::sigaction(signal, &action, nullptr);
     }
 }
 
 // Names the functions in which a worker has crashed, from the top. It skips the language's runtime,
-// and stops at the first function that isn't a helper for assertions, since that one is to blame.
+// and stops after the function that is to blame and its caller, because naming a frame is slow.
 std::vector<std::string> top_frames(const CrashStack& stack) {
     std::vector<std::string> frames;
+    int own_functions = 0;
     for (const auto& [path, offset] : std::span(stack.frames).first(stack.size)) {
         const std::string file = std::filesystem::path(path.data()).filename();
         if (starts_with_any(file, {"libc.", "libm.", "libpthread.", "libstdc++.", "libc++",
@@ -150,7 +157,7 @@ std::vector<std::string> top_frames(const CrashStack& stack) {
         if (is_of_standard_library(symbol)) continue;
         frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
                                         : function_of(symbol));
-        if (!scenarios::is_helper(frames.back())) break;
+        if (!scenarios::is_helper(frames.back()) && ++own_functions == 2) break;
     }
     return frames;
 }

@@ -23,12 +23,12 @@ struct CrashStack {
 
 // Loads what a handler needs to walk the stack. Call it once, before any fork.
 void prepare_stack_walks();
-// Makes this process fill `stack` before it dies of a signal. Keeps handlers that it already has,
-// such as a sanitizer's.
+// Makes this process fill `stack` before it dies of a signal, or calls exit(). Keeps handlers that
+// it already has, such as a sanitizer's.
 void note_stack_at_crash(CrashStack& stack);
 
 // Returns the top functions that belong neither to Whitewater nor to the language's runtime, up to
-// the first one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
+// the second one that isn't a helper for assertions. One without a symbol is "libmine.so+0x1a2b".
 std::vector<std::string> top_frames(const CrashStack& stack);
 
 }  // namespace whitewater::tools
