@@ -16,10 +16,7 @@ var (
 )
 
 // driver implements ww.Server: it passes each event to a server's goroutines, and runs them.
-type driver struct {
-	*Node
-	status ww.Status // as read after the latest goroutine ran
-}
+type driver struct{ *Node }
 
 // boot runs the adapter's start in a goroutine of the new server, as its first step. start may
 // block beyond this step, so requests wait for it in awaitStart.
@@ -156,18 +153,34 @@ func (d *driver) runAndLeave() {
 	current.Store(nil)
 }
 
+// ReportLeadership tells the checks if the server has just been elected. They otherwise see the
+// status only when a goroutine blocks, so call it before returning an error that makes a leader step
+// down. If its first append fails, n1 may win term 3 and lose it without blocking in between.
+func (n *Node) ReportLeadership() {
+	if n.server == nil || n.status.Role == ww.Leader || n.readStatus().Role != ww.Leader {
+		return
+	}
+	n.observe()
+	n.harness.Report(n.status)
+}
+
+func (n *Node) readStatus() ww.Status {
+	n.isInStatus = true
+	status := n.server.Status()
+	n.isInStatus = false
+	return status
+}
+
 // observe reads the status, and returns true if the role, the term, the commit index, or the
 // configuration has changed.
-func (d *driver) observe() bool {
-	status := &d.status
+func (n *Node) observe() bool {
+	status := &n.status
 	role, term := status.Role, status.Term
 	commitIndex, membersIndex := status.CommitIndex, status.MembersIndex
-	d.isInStatus = true
-	*status = d.server.Status()
-	d.isInStatus = false
+	*status = n.readStatus()
 	// Skip the slow conversion, because this runs after each goroutine switch.
 	if status.LeaseEnd != 0 {
-		status.LeaseEnd = d.clock.fromWorld(status.LeaseEnd)
+		status.LeaseEnd = n.clock.fromWorld(status.LeaseEnd)
 	}
 	return status.Role != role || status.Term != term ||
 		status.CommitIndex != commitIndex || status.MembersIndex != membersIndex

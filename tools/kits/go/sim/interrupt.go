@@ -105,6 +105,9 @@ const (
 
 // interrupt may make the calling goroutine yield or stall, before it uses a lock or channel at pc.
 func (n *Node) interrupt(pc uintptr) {
+	if n.isInStatus { // ReportLeadership must not change the schedule
+		return
+	}
 	if !n.library.has(pc) {
 		return
 	}

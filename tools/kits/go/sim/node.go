@@ -27,6 +27,8 @@ type Node struct {
 	started chan struct{} // closed once server is set
 	network network       // the TCP stack; nil unless the server runs under package whole
 
+	status ww.Status // as read after the latest goroutine ran
+
 	isInStatus bool
 	isStopping bool   // it was told to shut down
 	hasEnded   bool   // none of its goroutines may run again
