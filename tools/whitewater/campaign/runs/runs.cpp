@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "raft/safety/findings.hpp"
 #include "scenarios/failure/project/retry.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -96,6 +97,18 @@ bool has_excused_harm(const RunResult& result) {
     return std::any_of(result.excused.begin(), result.excused.end(), [](const auto& each) {
         return each.finding.gravity == raft::Gravity::harm;
     });
+}
+
+// Returns true if repeating the run with these IDs as known would only give the same run again. A
+// broken rule, such as an unsaved vote, doesn't end a run, so the checkers have seen all of it. But
+// they keep only a few violations of each check: behind four early acknowledgments, there may be an
+// unsaved vote.
+bool would_show_no_more(const RunResult& result, const std::set<std::string>& known) {
+    const auto is_known_rule = [&known](const scenarios::Finding& finding) {
+        return known.contains(finding.id) && scenarios::is_broken_rule(finding.id);
+    };
+    return !result.findings.empty() && result.findings.size() < raft::Findings::kept_per_check &&
+           std::all_of(result.findings.begin(), result.findings.end(), is_known_rule);
 }
 
 }  // namespace
@@ -212,8 +225,13 @@ WorkerTask Runs::task() const {
     return [this](const Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario(run);
+        ScenarioAnswer latest;
         const auto attempt_with = [&](const scenarios::RunOptions& options) {
-            return attempt(drawn, options, {0, run.seed, assignment.should_stop});
+            if (would_show_no_more(latest.result, options.known))
+                ignore_known(latest.result, options.known);
+            else
+                latest = attempt(drawn, options, {0, run.seed, assignment.should_stop});
+            return latest;
         };
         return to_bytes(run_and_separate_failures(attempt_with, run_options(options_), reach));
     };
