@@ -240,6 +240,10 @@ foreach(part Summaries Builds Stops)
   whitewater_script(base/${part} project TIER ci
     COMMAND ${tests}/tools/project/history ${whitewater} ${part})
 endforeach()
+foreach(part Summary Exits Keep List)
+  whitewater_script(grouping/${part} project TIER ci
+    COMMAND ${tests}/tools/project/grouping ${whitewater} ${part})
+endforeach()
 whitewater_script(project/upgrades project TIER ci
   COMMAND ${tests}/tools/project/upgrades ${whitewater})
 whitewater_script(project/two_bugs project TIER ci

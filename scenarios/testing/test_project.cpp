@@ -131,10 +131,13 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
     if (is_drawn) causes_->count_random_run();
     if (result.findings.empty()) return {};
     const KeptFailure* owner = nullptr;
+    std::set<std::string> earlier_owners;
     for (auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
         failed.is_drawn = is_drawn;
         owner = kept_failure_for(failed);
+        if (owner == nullptr) owner = causes_->owner_of_later(failed, earlier_owners);
         if (owner == nullptr) return failed.behind;
+        earlier_owners.insert(owner->folder);
         result.exemptions.push_back(exemption_for(failed.finding, *owner));
     }
     if (owner != nullptr) end_by_known(result, *owner);

@@ -1,29 +1,80 @@
 // Compares a failed run with a cause (what the runs of one bug share), and saves a cause as JSON.
 #include "scenarios/failure/cause/cause.hpp"
 
+#include <algorithm>
+
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/saved_json.hpp"
 
 namespace whitewater::scenarios {
 
+bool has_id_like(const std::set<std::string>& patterns, const std::string& id) {
+    return std::any_of(patterns.begin(), patterns.end(), [&id](std::string_view pattern) {
+        return pattern.ends_with('*') ? id.starts_with(pattern.substr(0, pattern.size() - 1))
+                                      : id == pattern;
+    });
+}
+
+Ingredients alternatives_in(std::string_view need) {
+    constexpr std::string_view separator = " or ";
+    Ingredients alternatives;
+    for (std::size_t end = need.find(separator); end != std::string_view::npos;
+         end = need.find(separator)) {
+        alternatives.emplace(need.substr(0, end));
+        need.remove_prefix(end + separator.size());
+    }
+    alternatives.emplace(need);
+    return alternatives;
+}
+
 Ingredients lacking(const FailurePattern& run, const FailureCause& cause) {
+    const auto is_in_run = [&run](const std::string& name) {
+        return run.ingredients.contains(name);
+    };
     Ingredients missing = cause.needs;
-    std::erase_if(missing, [&run](const std::string& name) {
-        return run.ingredients.contains(name) ||
-               kind_of_ingredient(name) == IngredientKind::circumstance;
+    std::erase_if(missing, [&](const std::string& need) {
+        const Ingredients alternatives = alternatives_in(need);
+        return is_in_run(need) || std::any_of(alternatives.begin(), alternatives.end(), is_in_run);
     });
     return missing;
 }
 
 bool has_cause(const FailurePattern& run, const FailureCause& cause) {
-    return cause.symptoms.contains(run.symptom) && lacking(run, cause).empty();
+    return has_id_like(cause.symptoms, run.symptom) && lacking(run, cause).empty();
+}
+
+// Say the cause's runs went on to a missing quorum, but never to a lost write. A quorum that now
+// loses one may be the work of another bug. But once a write is lost, almost any check may fail.
+bool may_come_later(const FailurePattern& failure, const FailureCause& cause) {
+    const auto is_listed = [&cause](const std::string& id) {
+        return has_id_like(cause.later, id) || has_id_like(cause.symptoms, id);
+    };
+    return has_id_like(cause.later, id_without_hash(failure.symptom)) &&
+           (!is_broken_rule(failure.symptom) ||
+            std::all_of(failure.later.begin(), failure.later.end(), is_listed));
+}
+
+Ingredients needed_among(Ingredients shared, const std::optional<Ingredients>& shrunk) {
+    std::erase_if(shared, [&shrunk](const std::string& name) {
+        const IngredientKind kind = kind_of_ingredient(name);
+        if (kind == IngredientKind::exit_path) return false;
+        // Shrinking leaves each option at its default, so it says nothing about those.
+        return !shrunk || (kind != IngredientKind::default_option && !shrunk->contains(name));
+    });
+    // With more options, the shrinker has probably run out of time before removing them.
+    constexpr std::ptrdiff_t most_needed_options = 3;
+    if (count_of_kind(shared, IngredientKind::option) <= most_needed_options) return shared;
+    return without_kind(shared, IngredientKind::option);
+}
+
+FailureCause without_circumstances(FailureCause cause) {
+    cause.needs = without_kind(cause.needs, IngredientKind::circumstance);
+    return cause;
 }
 
 FailureCause cause_of(const FailurePattern& shrunk) {
-    FailureCause cause{.symptoms = {shrunk.symptom}};
-    for (const std::string& name : shrunk.ingredients)
-        if (kind_of_ingredient(name) != IngredientKind::default_option) cause.needs.insert(name);
-    return cause;
+    return without_circumstances(
+        {{shrunk.symptom}, without_kind(shrunk.ingredients, IngredientKind::default_option)});
 }
 
 // Version 0.3 requires the two empty fields, and may read the same repository.
@@ -34,7 +85,9 @@ std::string to_json(const FailureCause& cause) {
                           {"needs", cause.needs},
                           {"runs", cause.rate.runs},
                           {"of", cause.rate.total},
-                          {"extras", Json::object()}});
+                          {"extras", Json::object()},
+                          {"later", cause.later},
+                          {"shared", cause.shared}});
 }
 
 Result<FailureCause> parse_cause(std::string_view text, const std::string& file) {
@@ -43,6 +96,8 @@ Result<FailureCause> parse_cause(std::string_view text, const std::string& file)
         json.at("symptoms").get_to(cause.symptoms);
         json.at("needs").get_to(cause.needs);
         cause.rate = {count_in(json.at("runs")), count_in(json.at("of"))};
+        cause.later = json.value("later", cause.later);
+        cause.shared = json.value("shared", cause.needs);
         if (cause.symptoms.empty()) throw std::invalid_argument("it has no symptom");
         if (cause.rate.runs > cause.rate.total) throw std::invalid_argument("'runs' is above 'of'");
     });

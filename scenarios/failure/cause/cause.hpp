@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -15,24 +16,42 @@
 namespace whitewater::scenarios {
 
 struct FailureCause {
-    std::set<std::string> symptoms{};  // IDs of first findings; only version 0.3 wrote several
-    // Features and conditions that all its failed runs have, including the shrunk one.
+    // The IDs with which its runs begin to fail. One that ends with '*' is a prefix.
+    std::set<std::string> symptoms{};
+    // The ingredients that it needs. One may list alternatives, as in "restart or disk_error".
     Ingredients needs{};
-    Rate rate{};  // how often it occurred in the search that found it
+    Rate rate{};                    // how often it occurred in the search that found it
+    std::set<std::string> later{};  // the IDs of further failures that its runs may go on to
+    // The ingredients that all its runs had. Most are there by chance, so only those that survive
+    // shrinking become `needs`.
+    Ingredients shared{};
     friend bool operator==(const FailureCause&, const FailureCause&) = default;
 };
 
-// Returns the features and options that the cause needs, and the run lacks. Circumstances don't
-// count, because the runs of one bug differ in them: 234 of 236 stale reads of hashicorp/raft came
-// from a leader, and two from a server that had just stepped down.
+// Returns true if one of the patterns is the ID, or ends with '*' after a prefix of it.
+bool has_id_like(const std::set<std::string>& patterns, const std::string& id);
+// Returns "restart" and "disk_error" for "restart or disk_error".
+Ingredients alternatives_in(std::string_view need);
+
+// Returns the cause's needs that the run lacks.
 Ingredients lacking(const FailurePattern& run, const FailureCause& cause);
 
-// Returns true if the run began to fail with one of the cause's finding IDs, and has all the
-// features and options that the cause needs.
+// Returns true if the run began to fail with one of the cause's finding IDs, and has all that the
+// cause needs.
 bool has_cause(const FailurePattern& run, const FailureCause& cause);
+// Returns true if the cause lists the failure as a later one. For a broken rule, it must list the
+// consequences, too.
+bool may_come_later(const FailurePattern& failure, const FailureCause& cause);
 
-// Returns the cause that one shrunk run suggests: the ID of its earliest finding, and its features,
-// circumstances, and non-default options.
+// Returns those of the shared ingredients that a bug needs, given those of its shrunk run, if any.
+Ingredients needed_among(Ingredients shared, const std::optional<Ingredients>& shrunk);
+// Returns the cause without the circumstances among its needs, because the runs of one bug differ
+// in them: 234 of 236 stale reads of hashicorp/raft came from a leader, and two from a server that
+// had just stepped down. Only a person can tell that a bug needs one.
+FailureCause without_circumstances(FailureCause cause);
+
+// Returns the cause that one shrunk run suggests: the ID of its earliest finding, and its features
+// and non-default options.
 FailureCause cause_of(const FailurePattern& shrunk);
 
 // The file with the cause in a failure's folder.

@@ -24,6 +24,11 @@ struct FailedRun {
     std::string command{};    // the command line that repeats the run
     std::string folder{};     // where its files are, or would be saved; may be empty
     std::uint64_t count = 1;  // the number of similar runs that this one represents
+    // The symptom of the run's first failure that isn't excused, if that is an earlier one. The
+    // summary lists the run under that failure.
+    std::string listed_under{};
+
+    bool is_later() const { return !listed_under.empty(); }
 };
 
 // Returns RunOptions or SavedOptions with these IDs as further known findings.
@@ -48,6 +53,7 @@ class FailedRuns {
     void add(FailedRun failed) {
         constexpr std::size_t runs_per_bucket = 200;
         std::string key = failed.finding.id + ' ' + beginning_of_pattern(failed.pattern);
+        key += ' ' + failed.listed_under;
         for (const std::string& id : failed.pattern.later) key += ' ' + id;
         for (const std::string& name : failed.pattern.ingredients)
             if (kind_of_ingredient(name) == IngredientKind::feature) key += ' ' + name;
@@ -58,19 +64,17 @@ class FailedRuns {
         // Shards deliver their runs in any order, so drop the highest seed, not the latest arrival.
         if (bucket.first.size() > runs_per_bucket)
             bucket.first.erase(std::prev(bucket.first.end()));
+        // The counts of a bucket's kept runs add up to its total.
+        std::uint64_t position = 0;
+        for (auto& [id, kept] : bucket.first)
+            kept.count = (bucket.count + position++) / bucket.first.size();
     }
 
-    // Returns the kept runs, and sets each one's `count` so that those of a bucket add up to its
-    // total. The pointers are valid until the next call of add().
-    std::vector<const FailedRun*> all() {
+    // Returns the kept runs. The pointers are valid until the next call of add().
+    std::vector<const FailedRun*> all() const {
         std::vector<const FailedRun*> runs;
-        for (auto& [key, bucket] : buckets_) {
-            std::uint64_t position = 0;
-            for (auto& [id, run] : bucket.first) {
-                run.count = (bucket.count + position++) / bucket.first.size();
-                runs.push_back(&run);
-            }
-        }
+        for (const auto& [key, bucket] : buckets_)
+            for (const auto& [id, run] : bucket.first) runs.push_back(&run);
         return runs;
     }
 

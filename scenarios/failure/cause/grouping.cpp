@@ -14,10 +14,6 @@ constexpr std::size_t most_causes_per_symptom = 5;
 // the default half of the time, so fewer runs could share it by chance.
 constexpr std::size_t runs_to_trust_a_default = 16;
 
-// The most options that a cause may need. If a shrunk run still has more, we assume that the
-// shrinker ran out of time before removing them, and ignore them all.
-constexpr std::ptrdiff_t most_needed_options = 3;
-
 bool has_ingredient(const FailedRun* run, const std::string& name) {
     return run->pattern.ingredients.contains(name);
 }
@@ -51,26 +47,20 @@ std::string commonest_ingredient(const CauseGroup& group, const RunList& runs) {
     return commonest;
 }
 
-// Sets the group's cause to what all its runs share: the earliest finding's ID, and features,
-// options, and circumstances. An ingredient that the shrunk example lacks is dropped, because the
-// bug doesn't need it. Also counts the random runs, for the rate of the cause.
+// Sets the group's cause: the earliest finding's ID, the ingredients that all its runs share, and
+// those of them that the shrunk example needs. Also counts the random runs, for the rate of the
+// cause.
 void describe(CauseGroup& group) {
     FailureCause& cause = group.cause;
-    cause = {{group.example->pattern.symptom}, group.example->pattern.ingredients};
-    std::erase_if(cause.needs, [&group](const std::string& name) {
-        if (kind_of_ingredient(name) == IngredientKind::default_option)
-            return group.runs.size() < runs_to_trust_a_default;
-        if (kind_of_ingredient(name) == IngredientKind::exit_path) return false;
-        return group.shrunk && !group.shrunk->contains(name);
-    });
+    cause.symptoms = {group.example->pattern.symptom};
+    cause.shared = group.example->pattern.ingredients;
+    if (group.runs.size() < runs_to_trust_a_default)
+        cause.shared = without_kind(cause.shared, IngredientKind::default_option);
     for (const FailedRun* run : group.runs) {
-        std::erase_if(cause.needs, [run](const auto& name) { return !has_ingredient(run, name); });
+        std::erase_if(cause.shared, [run](const auto& name) { return !has_ingredient(run, name); });
         if (run->is_drawn) cause.rate.runs += run->count;
     }
-    if (count_of_kind(cause.needs, IngredientKind::option) > most_needed_options)
-        std::erase_if(cause.needs, [](const std::string& name) {
-            return kind_of_ingredient(name) == IngredientKind::option;
-        });
+    cause.needs = needed_among(cause.shared, group.shrunk);
 }
 
 // Divides runs into one group for each cause, as grouping.hpp describes. It shrinks the first
@@ -90,6 +80,10 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
     for (RunList rest = runs; !rest.empty();) {
         CauseGroup& group = groups.emplace_back();
         group = {.example = rest.front(), .shrunk = shrink(*rest.front())};
+        if (group.example->is_later()) {
+            group.runs = rest;
+            break;
+        }
         // An example that can't be shrunk counts as one without features.
         has_one_cause |= is_plain_breach(group.shrunk.value_or(Ingredients()));
         if (has_one_cause) {
@@ -109,6 +103,29 @@ std::vector<CauseGroup> split(const RunList& runs, const ShrunkIngredients& shri
 }
 
 }  // namespace
+
+// The sample of runs may lack a later failure's first one. Then any group with its symptom will do.
+std::vector<RunList> later_failures_of(const std::vector<RunList>& groups) {
+    std::map<std::pair<RunId, std::string>, std::size_t> by_failure;
+    std::map<std::string, std::size_t> by_symptom;
+    RunList later;
+    for (std::size_t i = 0; i < groups.size(); ++i)
+        for (const FailedRun* failed : groups[i]) {
+            if (failed->is_later()) {
+                later.push_back(failed);
+                continue;
+            }
+            by_failure.try_emplace({failed->run, failed->pattern.symptom}, i);
+            by_symptom.try_emplace(failed->pattern.symptom, i);
+        }
+    std::vector<RunList> lists(groups.size());
+    for (const FailedRun* failed : later) {
+        const auto first = by_failure.find({failed->run, failed->listed_under});
+        const bool is_in_sample = first != by_failure.end();
+        lists[is_in_sample ? first->second : by_symptom.at(failed->listed_under)].push_back(failed);
+    }
+    return lists;
+}
 
 // Sorts the runs by the ID of their earliest finding, and divides each such set into causes. The
 // groups of the most frequent ID come first.

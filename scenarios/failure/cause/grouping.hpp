@@ -34,11 +34,16 @@
 //
 // A group's cause is its symptom, and the ingredients that all its runs and its shrunk example
 // share. The first cause above needs a snapshot, but no learner, because some of the 70 have none.
-// An option at its default counts only if the group has at least 16 runs. If more than three
-// options differ from their defaults, none of those counts, because shrinking probably ended early.
-// `whitewater keep` saves the cause. A later failure has that cause if it has the symptom, and each
-// feature and option that the cause needs (has_cause() in cause.hpp). Its further features and its
-// circumstances don't matter.
+// Without a shrunk example, it needs nothing. An option at its default counts only if the group has
+// at least 16 runs. If more than three options differ from their defaults, none of those counts,
+// because shrinking probably ended early. `whitewater keep` saves the cause. A later failure has
+// that cause if it has the symptom, and each feature and option that the cause needs (has_cause()
+// in cause.hpp). Its further features and its circumstances don't matter.
+//
+// A run may have several failures, and then all but the first are `later` ones. They are often
+// effects of the first that the judge can't link to it, so the summary lists them under that one. A
+// later failure joins a group like any other, but is never shrunk. Those that fit no group form one
+// more.
 //
 // This is a heuristic. Two bugs with the same symptom and features look like one, and a bug that
 // either of two features can trigger looks like two.
@@ -65,8 +70,11 @@ struct CauseGroup {
 // if it can't be shrunk.
 using ShrunkIngredients = std::function<std::optional<Ingredients>(const FailedRun&)>;
 
+// Returns, for each group of failures, the later failures that are listed under it.
+std::vector<RunList> later_failures_of(const std::vector<RunList>& groups);
+
 // Returns one group for each cause, those with the most frequent finding ID first. Examples are
-// taken from the front of `runs`, so put the best ones there.
+// taken from the front of `runs`, so put the best ones there, and later failures last.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink);
 
 }  // namespace whitewater::scenarios

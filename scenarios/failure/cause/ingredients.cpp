@@ -59,6 +59,7 @@ constexpr auto ingredient_rows = [] {
         {"late_message", circumstance, "a held or delayed message"},
         {"conflict", circumstance, "removed entries"},
         {"second_leader", circumstance, "a second election"},
+        {"thread_stall", circumstance, "a thread that stalls", "crash_in_stall"},
     });
 }();
 
@@ -131,6 +132,7 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 }
 
 std::string ingredient_words(std::string_view name) {
+    if (name.find(" or ") != std::string_view::npos) return fmt::format("'{}'", name);
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
     if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
     const char* opening = name.starts_with(exit_prefix) ? "an exit through " : "";

@@ -102,6 +102,7 @@ class IngredientReader {
         if (kind == snapshot_taken) note("snapshot");
         if (kind == truncated) note("conflict");
         if (kind == transferring) note("transfer");
+        if (kind == stalled) note("thread_stall");
         if (kind == replaced) note("lost_disk");
     }
 

@@ -140,6 +140,12 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
         current = std::move(next);
     }
     if (!failures.empty()) add_unexplained(run, failures);
+    // A step that doesn't apply to this Raft may come before a violation, but it is no bug of its
+    // own.
+    if (run.result.verdict != Verdict::vacuous)
+        std::erase_if(failures, [](const auto& failure) {
+            return failure.finding.verdict == Verdict::vacuous;
+        });
     // The run's worst finding sets the verdict without any --known, so nothing hides it.
     for (FailedRun& failure : failures)
         if (failure.finding.id == run.result.findings.front().id) failure.behind.clear();

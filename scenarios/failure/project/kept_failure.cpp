@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "scenarios/failure/files.hpp"
+#include "scenarios/failure/project/known_bug.hpp"
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -57,6 +58,29 @@ void add_variants_of_stalls(FailureCause& cause) {
     for (const char* variant : {"no_convergence", "no_reads", "cannot_serve", "cannot_lead",
                                 "open_request", "uncommitted_write"})
         cause.symptoms.insert(std::string("recovery.") + variant);
+}
+
+// Reads the cause that a search has found, and then the description of the known bug, which wins.
+std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& example) {
+    if (folder.has(cause_file)) {
+        const Result<FailureCause> cause =
+            parse_cause(folder.text_of(cause_file), folder.file(cause_file));
+        if (!cause) return cause.errors();
+        example.found_cause = without_circumstances(cause.value());
+        // A folder without a symptom may be from a version that had fewer IDs for stalls.
+        if (example.symptom.empty()) add_variants_of_stalls(*example.found_cause);
+        example.cause = example.found_cause;
+    }
+    if (!folder.has(known_bug_file)) return {};
+    const std::string file = folder.file(known_bug_file);
+    const Result<std::string> text = read_small_file(file);
+    Result<KnownBug> bug =
+        text ? parse_known_bug(text.value(), file, BugText::own_file) : text.errors();
+    if (!bug) return bug.errors();
+    FailureCause& described = bug.value().cause;
+    if (described.rate.total == 0 && example.cause) described.rate = example.cause->rate;
+    example.cause = described;
+    return {};
 }
 
 // Returns the sorted folders in `parent`, without hidden ones.
@@ -129,13 +153,8 @@ Result<KeptExample> read_example(const std::string& folder) {
         std::erase_if(example.forms, mixes_versions);
         example.upgrade_from.clear();
     }
-    if (!files.has(cause_file) || is_about_steps(example.finding)) return example;
-    const Result<FailureCause> cause =
-        parse_cause(files.text_of(cause_file), files.file(cause_file));
-    if (!cause) return cause.errors();
-    example.cause = cause.value();
-    // A folder without a symptom may be from a version that had fewer IDs for stalls.
-    if (example.symptom.empty()) add_variants_of_stalls(*example.cause);
+    if (is_about_steps(example.finding)) return example;
+    if (const auto errors = read_cause(files, example); !errors.empty()) return errors;
     return example;
 }
 

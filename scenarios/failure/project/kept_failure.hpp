@@ -21,12 +21,14 @@ struct KeptExample {
     std::string raft{};             // the Raft with which it was found; empty for our own
     SavedOptions options{};         // only `known`, `strict`, and `fail_on`
     std::vector<Scenario> forms{};  // its shrunk and original scenario, with the project's options
-    std::optional<FailureCause> cause{};  // nullopt unless a search has determined it
+    std::optional<FailureCause> cause{};  // nullopt unless a search or `keep` has determined it
     std::uint64_t patience = 1;           // multiplies the number of other seeds that it gets
     std::string symptom{};                // the ID with which the failure began; empty if unknown
     OptionValues defaults{};              // the defaults of the adapter's options when it was found
     std::string upgrade_from{};           // the old version, if one of its scenarios has upgrades
     std::string saved_by{};               // the version of Whitewater that has found it
+    std::optional<FailureCause>
+        found_cause{};  // that of the search, whatever `known_bug_file` says
 
     // Adds the `known`, `strict`, and `fail_on` with which the example failed to `today`, which is
     // a RunOptions or a SavedOptions.

@@ -53,6 +53,7 @@ struct Project {
     std::map<std::string, Profile> profiles;
     std::vector<Known> known;
     ProjectValue base_fallback{};
+    std::vector<ProjectValue> known_bugs{};
 
     // Returns a path that the file names, as seen from the working directory.
     std::string path_of(const std::string& path) const;

@@ -2,6 +2,7 @@
 #include "scenarios/failure/triage/failure_classifier.hpp"
 
 #include <algorithm>
+#include <span>
 
 namespace whitewater::scenarios {
 
@@ -13,6 +14,15 @@ Exemption excuse_for(const FailedRun& failed, const Suspect& suspect) {
     return {"base.unattributed", failed.finding.id,
             suspect.was_skipped ? "--fail-fast stopped the test before the comparison with the base"
                                 : "the comparison with the base was inconclusive"};
+}
+
+// Lists all failures after the one at this position under it. A kept failure has its own entry in
+// the summary, whatever came before it, and no others are listed under it.
+void list_rest_under(std::size_t position, std::vector<FailedRun>& failures) {
+    const FailedRun& first = failures[position];
+    if (first.is_kept || first.is_later()) return;
+    for (FailedRun& later : std::span(failures).subspan(position + 1))
+        if (!later.is_kept) later.listed_under = first.pattern.symptom;
 }
 
 }  // namespace
@@ -60,21 +70,34 @@ void FailureClassifier::stop(Receiver& receiver) {
 
 // Counts each of the run's failures for the kept failure with the same cause, if there is one. If
 // that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
-// because a bug that was kept as fixed is back.
+// because a bug that was kept as fixed is back. Only a failure that no kept one owns may be a
+// listed bug.
 ClassifiedRun FailureClassifier::without_known(const FinishedRun& run) {
-    if (run.is_of_search) known_.count_random_run();
+    if (run.is_of_search) {
+        known_.count_random_run();
+        listed_bugs_.count_random_run(run.failures);
+    }
     ClassifiedRun rest{run.number};
+    const auto excuse = [&rest](Exemption exemption, const std::string& name) {
+        rest.exemptions.push_back(std::move(exemption));
+        if (rest.excused.empty()) rest.excused = name;
+    };
+    std::set<std::string> earlier_owners;
     for (FailedRun failed : run.failures) {
-        const KeptFailure* const owner =
-            known_.owner_of(failed, run.scenario, [&] { return only_looks_known(failed); });
+        const auto is_of_upgrade = [&] { return only_looks_known(failed); };
+        const KeptFailure* owner = known_.owner_of(failed, run.scenario, is_of_upgrade);
+        if (owner == nullptr) owner = known_.owner_of_later(failed, earlier_owners);
         failed.is_kept = owner != nullptr;
         if (failed.is_kept) known_.count_for(*owner, failed, run.number);
-        if (!failed.is_kept || !owner->entry) {
+        if (failed.is_kept && owner->entry) {
+            earlier_owners.insert(owner->folder);
+            excuse(exemption_for(failed.finding, *owner), "the known failure " + owner->folder);
+        } else if (!failed.is_kept && !base_ && listed_bugs_.excuses(failed, is_of_upgrade)) {
+            excuse({"kept.known_bug", failed.finding.id, "it fits a bug that known-bugs lists"},
+                   "a known bug");
+        } else {
             rest.failures.push_back(std::move(failed));
-            continue;
         }
-        rest.exemptions.push_back(exemption_for(failed.finding, *owner));
-        if (rest.excused.empty()) rest.excused = "the known failure " + owner->folder;
     }
     return rest;
 }
@@ -86,9 +109,11 @@ void FailureClassifier::pass_on(HeldRun& held, Receiver& receiver) const {
     std::vector<FailedRun>& failures = held.run.failures;
     const auto is_done = [this](const FailedRun& failed) { return is_settled(failed); };
     ClassifiedRun run{held.run.number, {}, held.run.exemptions, held.run.excused};
-    for (const FailedRun& failed : failures) {
+    for (std::size_t position = 0; position < failures.size(); ++position) {
+        const FailedRun& failed = failures[position];
         const Attribution attribution = attribution_of(failed);
         if (attribution == Attribution::is_new) {
+            list_rest_under(position, failures);
             run.failures.push_back(failed);
         } else if (attribution == Attribution::old || is_settled(failed)) {
             run.exemptions.push_back(excuse_for(failed, compared_.at(key_of(failed)).suspect));

@@ -3,7 +3,7 @@
 // It asks only one kind of question, a trial: does this variant of the Raft reproduce this failure
 // in this scenario (trial_outcome.hpp)? The classifications are rules over the answers:
 //
-//     known                              known_causes.hpp
+//     known                              known_causes.hpp; without a base, also bug_list.hpp
 //     new, old, or unattributed          base_rules.cpp; without a base, all others are new
 //     fixed                              change_effects.hpp
 //     of the upgrade, or of one version  upgrade_rules.cpp; that labels a failure, and excuses none
@@ -35,6 +35,7 @@
 #include <vector>
 
 #include "scenarios/failure/report/upgrade_verdict.hpp"
+#include "scenarios/failure/triage/bug_list.hpp"
 #include "scenarios/failure/triage/change_effects.hpp"
 #include "scenarios/failure/triage/comparison.hpp"
 #include "scenarios/failure/triage/known_causes.hpp"
@@ -87,6 +88,8 @@ class FailureClassifier {
     // The caller adds each kept example here before the first run.
     KnownCauses& known() { return known_; }
     const KnownCauses& known() const { return known_; }
+    // The caller sets this before the first run. With a base, the comparison decides instead.
+    BugList& listed_bugs() { return listed_bugs_; }
 
     // Takes the next run. The receiver gets it now or, if it has failures to compare, later.
     void add(const FinishedRun& run, Receiver& receiver);
@@ -163,6 +166,7 @@ class FailureClassifier {
 
     Variants& variants_;
     KnownCauses known_;
+    BugList listed_bugs_;
     std::optional<WithBase> base_;
     std::map<FailureKey, SuspectedFailure> compared_;
     std::map<FailureKey, UpgradeVerdict> upgrade_verdicts_;

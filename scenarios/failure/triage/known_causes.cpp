@@ -9,15 +9,6 @@
 
 namespace whitewater::scenarios {
 
-namespace {
-
-// A new bug may look just like a known one, and only make it more frequent. So runs with a known
-// cause fail again once they are this much more frequent than when it was saved. That is tested at
-// each run, so the chance of a false alarm has to be small.
-constexpr RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
-
-}  // namespace
-
 KeptStatus& KnownCauses::status_of(const KeptFailure& kept) {
     for (KeptStatus& status : statuses_)
         if (status.kept == &kept) return status;
@@ -71,6 +62,14 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
     return nullptr;
 }
 
+const KeptFailure* KnownCauses::owner_of_later(const FailedRun& failed,
+                                               const std::set<std::string>& earlier) const {
+    for (const StillFailing& example : still_failing_)
+        if (earlier.contains(example.kept->folder) && may_come_later(failed.pattern, example.cause))
+            return example.kept;
+    return nullptr;
+}
+
 void KnownCauses::count_for(const KeptFailure& owner, const FailedRun& failed, std::uint64_t run) {
     KeptStatus& status = status_of(owner);
     // Several failures of a run may have the same owner, but the run counts once.
@@ -85,7 +84,7 @@ void KnownCauses::count_for(const KeptFailure& owner, const FailedRun& failed, s
 std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) const {
     const StillFailing* nearest = nullptr;
     for (const StillFailing& example : still_failing_)
-        if (example.cause.symptoms.contains(pattern.symptom) &&
+        if (has_id_like(example.cause.symptoms, pattern.symptom) &&
             (nearest == nullptr ||
              lacking(pattern, example.cause).size() < lacking(pattern, nearest->cause).size()))
             nearest = &example;

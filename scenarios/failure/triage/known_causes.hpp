@@ -48,6 +48,10 @@ class KnownCauses {
     // version covers no failure for which `is_of_upgrade` returns true.
     const KeptFailure* owner_of(const FailedRun& failed, const std::string& scenario,
                                 const std::function<bool()>& is_of_upgrade = {});
+    // Returns the kept failure that lists this failure as a later one, or null. `earlier` has the
+    // folders of those that have excused an earlier failure of the run.
+    const KeptFailure* owner_of_later(const FailedRun& failed,
+                                      const std::set<std::string>& earlier) const;
     // Adds a failure of the run with this number to the status of its owner.
     void count_for(const KeptFailure& owner, const FailedRun& failed, std::uint64_t run);
 

@@ -112,6 +112,15 @@ TEST(Separation, KeepsAFindingThatARepetitionLacksWithoutAnExcuse) {
                   lost + " from " + lost + " behind []\n");
 }
 
+TEST(Separation, ListsNoViolationUnderAStepThatDidNotApply) {
+    Finding skipped = finding("not_applicable.step", 1);
+    skipped.verdict = Verdict::vacuous;
+    const RunResult both = result_with({finding(lost, 9), skipped});
+    EXPECT_EQ(separated({{{}, both}, {{skipped.id}, result_with({finding(lost, 9)})}},
+                        SeparationScope::as_run),
+              lost + " from " + lost + " behind []\n");
+}
+
 TEST(Separation, LimitsTheEventsAfterLogsHaveDivergedAndListsNoFailureForThat) {
     const auto endless = [](const Ids&, std::uint64_t events) {
         EXPECT_LT(events, 100'000U);
@@ -169,8 +178,10 @@ TEST_F(Causes, WithOneSymptomAreSplitByTheirFeatures) {
     add(4, {stall, {}, {"snapshot", "learner"}});
     const std::vector<CauseGroup> found = groups();
     ASSERT_EQ(found.size(), 2U);
-    EXPECT_EQ(found[0].cause, (FailureCause{{stall}, {"snapshot"}, {6}}));
-    EXPECT_EQ(found[1].cause, (FailureCause{{stall}, {"transfer"}, {3}}));
+    EXPECT_EQ(found[0].cause,
+              (FailureCause{{stall}, {"snapshot"}, {6}, {}, {"snapshot", "learner"}}));
+    EXPECT_EQ(found[1].cause,
+              (FailureCause{{stall}, {"transfer"}, {3}, {}, {"transfer", "learner"}}));
     EXPECT_EQ(shrunk, 2);
 }
 
@@ -188,10 +199,25 @@ TEST_F(Causes, NeverHaveTwoSymptoms) {
 }
 
 TEST(Cause, CoversOnlyItsSymptomWithItsFeaturesButInAnyCircumstances) {
-    const FailureCause cause{{stall}, {"snapshot", "restart"}};
+    const FailureCause cause = without_circumstances({{stall}, {"snapshot", "restart"}});
     EXPECT_TRUE(has_cause({stall, {}, {"snapshot", "transfer"}}, cause));
     EXPECT_FALSE(has_cause({stall, {}, {"restart"}}, cause));
     EXPECT_FALSE(has_cause({"recovery.no_convergence", {}, {"snapshot", "restart"}}, cause));
+}
+
+TEST(Cause, ThatAPersonWroteHasPrefixesAlternativesAndCircumstances) {
+    const FailureCause cause{{"recovery.*"}, {"snapshot", "restart or disk_error"}};
+    EXPECT_TRUE(has_cause({stall, {}, {"snapshot", "disk_error"}}, cause));
+    EXPECT_FALSE(has_cause({stall, {}, {"snapshot"}}, cause));
+    EXPECT_FALSE(has_cause({lost, {}, {"snapshot", "restart"}}, cause));
+}
+
+TEST(Cause, CoversALaterBrokenRuleOnlyWithTheHarmThatItLists) {
+    const FailureCause cause{.symptoms = {stall}, .later = {unsaved, lost}};
+    EXPECT_TRUE(may_come_later({unsaved, {lost}}, cause));
+    EXPECT_FALSE(may_come_later({unsaved, {stale}}, cause));
+    EXPECT_TRUE(may_come_later({lost, {stale}}, cause));
+    EXPECT_FALSE(may_come_later({stale}, cause));
 }
 
 TEST(FailedRuns, AreAllCountedButOnlyTheFirstOfEachSortAreKept) {

@@ -6,12 +6,10 @@
 #include <filesystem>
 #include <fstream>
 #include <nlohmann/json.hpp>
-#include <regex>
 
 #include "scenarios/failure/files.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/support/library.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
 namespace {
@@ -65,27 +63,18 @@ TEST(UpstreamBugs, AreNotNamedForAFailureThatIsNewAgainstABase) {
 }
 
 TEST(UpstreamBugs, MustAgreeWithTheRunInBothDirections) {
-    const std::string needs = "learner, restart or disk_error";
+    const scenarios::FailureCause needs{.needs = {"learner", "restart or disk_error"}};
     EXPECT_TRUE(agrees_with_needs({"learner", "disk_error", "members", "transfer"}, needs));
     EXPECT_FALSE(agrees_with_needs({"learner"}, needs));
     EXPECT_FALSE(agrees_with_needs({"learner", "restart", "sent_snapshot"}, needs));
-    EXPECT_FALSE(agrees_with_needs({"restart"}, ""));
+    EXPECT_FALSE(agrees_with_needs({"restart"}, {}));
 }
 
+// The parser refuses an ingredient that doesn't exist.
 TEST(UpstreamBugs, NeedOnlyIngredientsThatExist) {
-    const auto files = find_scenarios({"@upstream"});
-    ASSERT_TRUE(files);
-    const std::regex separator(", | or ");
-    for (const ScenarioFile& file : files.value()) {
-        const std::string needs = field_of_comment(read_scenario_text(file).value(), "Needs");
-        if (needs.empty()) continue;
-        const std::vector<std::string> names(
-            std::sregex_token_iterator(needs.begin(), needs.end(), separator, -1), {});
-        for (const std::string& name : names)
-            EXPECT_TRUE(name.starts_with("option ") || name.starts_with("do ") ||
-                        !scenarios::main_ingredient_phrases({name}).empty())
-                << file.name << " needs " << name;
-    }
+    const auto bugs = known_bugs_in("@upstream");
+    ASSERT_TRUE(bugs) << to_text(bugs.errors().front());
+    EXPECT_GT(bugs.value().size(), 90U);
 }
 
 TEST(UpstreamBugs, AreASentenceInJsonAndALinkInMarkdown) {

@@ -1,6 +1,8 @@
 // Hands each run from one stage to the next.
 #include "tools/whitewater/campaign/pipeline.hpp"
 
+#include "tools/whitewater/campaign/summarize/bug_sightings.hpp"
+
 namespace whitewater::tools {
 
 using scenarios::FailedRun;
@@ -71,7 +73,25 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
     std::vector<ListedFailure> entries = listed_causes(causes, summary_);
     if (amend) amend(causes, entries);
     summary_.list_causes(std::move(entries));
-    return summary_.digest();
+    Digest digest = summary_.digest();
+    if (!options_.names_upstream_bugs) return digest;
+    const std::vector<std::string> notes =
+        notes_on_upstream_bugs(summary_.plan().raft_name, possibly_known_failures());
+    digest.notes.insert(digest.notes.end(), notes.begin(), notes.end());
+    if (!notes.empty() && !options_.simulation.base)
+        digest.reminders.emplace_back("to accept known bugs, read 'whitewater explain known-bugs'");
+    return digest;
+}
+
+// A failure that is new against a base gets no name, which would suggest that the change is
+// innocent.
+scenarios::RunList Pipeline::possibly_known_failures() const {
+    if (!options_.simulation.base) return summary_.failed_runs();
+    scenarios::RunList failures;
+    for (const auto& [key, compared] : classifier_.compared())
+        if (compared.suspect.attribution == scenarios::Attribution::old)
+            failures.push_back(&compared.failure);
+    return failures;
 }
 
 // To tell causes apart, the grouping needs a shrunk example of each, so the store saves and shrinks

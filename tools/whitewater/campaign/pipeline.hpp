@@ -26,6 +26,7 @@ struct PipelineOptions {
     // For `test`. The log doesn't say whether a failure is new, so Plan::ends_at_failure can't stop
     // it.
     bool fails_fast = false;
+    bool names_upstream_bugs = true;  // false if the project has its own list of them
 };
 
 class Pipeline final : scenarios::FailureClassifier::Receiver {
@@ -66,6 +67,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     void save_progress() override;
     std::vector<FoundCause> find_causes(const std::function<bool()>& has_time);
     std::vector<FoundCause> find_saved_causes();
+    scenarios::RunList possibly_known_failures() const;
 
     const RunSource& source_;
     PipelineOptions options_;

@@ -52,6 +52,9 @@ std::optional<int> ResumableSearch::run(const WorkerTask& task, Observer observe
                             [this](const Activity&) { show_progress(); },
                             [this](RunId position) { return plan_.at(position.seed); }};
     request.reach = runs_.reach;
+    request.is_listed_bug = [this](const scenarios::FailedRun& failed) {
+        return pipeline_.classifier().listed_bugs().fits(failed.pattern);
+    };
     if (shrinking_ == Shrinking::afterwards) request.slow_run_after = std::chrono::minutes(1);
     run_campaign(request, options_, pipeline_.summary().times());
     shrink_while([this] { return has_time_to_shrink(); });

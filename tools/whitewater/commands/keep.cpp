@@ -12,6 +12,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 
 namespace whitewater::tools {
 
@@ -44,8 +45,9 @@ std::vector<Diagnostic> keep_each(const Parsed& parsed) {
         const Result<scenarios::Project> project = project_here();
         if (!project) return project.errors();
         const KeepRequest request{folder, text_of(parsed, "name"), text_of(parsed, "known"),
-                                  text_of(parsed, "link")};
+                                  text_of(parsed, "link"), !parsed.has("no-shrink")};
         if (auto errors = keep_failure(project.value(), request); !errors.empty()) return errors;
+        if (is_interrupted()) break;
     }
     return {};
 }
@@ -60,13 +62,16 @@ int keep_command(const std::vector<std::string>& words) {
     add("known", text_value("REASON"),
         "mark the failure as a known bug, so that it doesn't fail the test");
     add("link", text_value("URL"), "link the known bug to this issue");
+    add("no-shrink", "don't shrink a known bug first; it then covers more failures");
     add("name", text_value("NAME"),
         "save the failure under this name; if the name exists, add it as another example of that "
         "bug");
     const Help help{"usage: whitewater keep [OPTION]... FAILURE...",
                     "Saves a failure as a regression test. It copies the small files from the "
                     "failure folder to whitewater/failures, for you to commit. From then on, "
-                    "'whitewater test' replays that failure first.\n"};
+                    "'whitewater test' replays that failure first. With --known, it first shrinks "
+                    "the failure for up to 30 seconds, to learn which features the bug needs, and "
+                    "writes those to bug.txt in the new folder.\n"};
     Parsed parsed;
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (const auto mistake = mistake_in_keep(parsed)) return report_errors({*mistake});
@@ -87,6 +92,7 @@ int keep_command(const std::vector<std::string>& words) {
     ::flock(lock, LOCK_EX);
     const std::vector<Diagnostic> errors = keep_each(parsed);
     ::close(lock);
+    if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     return errors.empty() ? 0 : report_errors(errors);
 }
 

@@ -1,8 +1,6 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
 #include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/failure/triage/failure_classifier.hpp"
-#include "scenarios/language/step_queries.hpp"
-#include "tools/whitewater/campaign/classify/worker_variants.hpp"
+#include "tools/whitewater/campaign/classify/shrink_alone.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
@@ -51,28 +49,13 @@ class Shrink {
     }
 
   private:
-    // With two versions, it first finds out whether the failure needs the upgrade, unless its
-    // folder says so already.
     std::optional<Shrunk> shrink(const FailureFile& file, const scenarios::Scenario& failing) {
         const auto shrink_with = [&](scenarios::Shrinker::Guard guard) {
             scenarios::Shrinker shrinker(executor_, [this](const Shrunk& best) { show(best); });
             shrinker.set_guard(std::move(guard));
             return shrinker.shrink(failing, scenarios::beginning_of);
         };
-        if (!mixes_versions(failing)) return shrink_with({});
-        const std::vector<scenarios::FailedRun> failures =
-            failures_in({result_in_new_process(failing, options_)}, nullptr,
-                        scenarios::SeparationScope::as_run);
-        if (failures.empty()) return shrink_with({});
-
-        const auto original_of = [&](const RunId&) { return OriginalRun{failing, options_}; };
-        WorkerVariants variants({original_of, options_}, progress_);
-        scenarios::FailureClassifier classifier(variants);
-        if (!file.folder.empty())
-            if (const auto saved = upgrade_verdict_in(FailureFolder(file.folder)))
-                classifier.recall(failures.front(), *saved);
-        classifier.classify_upgrade(failures.front());
-        return classifier.shrink(failures.front(), shrink_with);
+        return shrink_alone({failing, options_, file.folder}, progress_, shrink_with);
     }
 
     void show(const Shrunk& best) {

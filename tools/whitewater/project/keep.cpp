@@ -10,8 +10,9 @@
 #include "scenarios/failure/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/files/json_input.hpp"
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/project/portable_files.hpp"
+#include "tools/whitewater/project/describe_bug.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -30,20 +31,24 @@ std::string first_unused_path(std::string first, const std::string& stem) {
     return first;
 }
 
-// Returns the failure in the project that already has this example run, or null.
-const KeptFailure* kept_failure_with(const KeptExample& example,
-                                     const std::vector<KeptFailure>& kept_failures) {
+struct KeptCopy {
+    const KeptFailure* failure = nullptr;
+    const KeptExample* example = nullptr;
+};
+
+// Returns the example in the project that is this very run, or nulls.
+KeptCopy copy_of(const KeptExample& example, const std::vector<KeptFailure>& kept_failures) {
     const auto original_in = [](const std::string& folder) {
         return scenarios::FailureFolder(folder).text_of(scenarios::failure_files::scenario);
     };
     for (const KeptFailure& kept : kept_failures)
         for (const KeptExample& kept_example : kept.examples)
             if (kept_example.finding.id == example.finding.id &&
-                kept_example.cause == example.cause &&
+                kept_example.found_cause == example.found_cause &&
                 without_paths_in_comments(original_in(kept_example.folder)) ==
                     without_paths_in_comments(original_in(example.folder)))
-                return &kept;
-    return nullptr;
+                return {&kept, &kept_example};
+    return {};
 }
 
 // Returns the text as a TOML string. JSON's escapes work, as long as characters beyond ASCII stay
@@ -93,6 +98,13 @@ bool write_folder(const fs::path& folder, const PortableFiles& files) {
     return is_written && !error;
 }
 
+// Writes those of the files that the folder lacks. Returns false, and says why, if that fails.
+bool add_missing(const FailureFolder& folder, const PortableFiles& files) {
+    return std::all_of(files.begin(), files.end(), [&folder](const auto& file) {
+        return folder.has(file.first) || write_file(folder.file(file.first), file.second);
+    });
+}
+
 }  // namespace
 
 std::string folder_named_after(const scenarios::Finding& finding, const std::string& parent) {
@@ -120,11 +132,11 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     if (!kept_failures) return kept_failures.errors();
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
-    const KeptFailure* holder = kept_failure_with(example.value(), kept_failures.value());
+    const KeptCopy copy = copy_of(example.value(), kept_failures.value());
     const std::string usual = folder_named_after(example.value().finding, parent);
     std::string home;  // the folder of the kept failure that gets this example
-    if (holder != nullptr)
-        home = holder->folder;
+    if (copy.failure != nullptr)
+        home = copy.failure->folder;
     else if (request.name.empty())
         home = first_unused_path(usual, usual + "-");
     else
@@ -138,15 +150,22 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         adds_entry ? project_file_with_entry(project, home, request) : std::string();
     if (!text) return text.errors();
 
-    if (holder == nullptr) {
+    const bool describes_bug = adds_entry || (is_known && copy.failure == nullptr);
+    const PortableFiles of_bug =
+        describes_bug ? files_of_known_bug(example.value(), request) : PortableFiles();
+    if (is_interrupted()) return {};
+
+    if (copy.failure == nullptr) {
         // If `home` exists, the new example goes into it, as the folder 2, 3, and so on.
         const std::string folder = first_unused_path(home, home + "/");
-        const Result<PortableFiles> files = portable_files(request.folder, project, folder);
+        Result<PortableFiles> files = portable_files(request.folder, project, folder);
         if (!files) return files.errors();
+        files.value().insert(of_bug.begin(), of_bug.end());
         // A failed write has already printed why, and has made the exit code nonzero.
         if (!write_folder(folder, files.value())) return {};
         print_out("kept {} as {}\n", request.folder, folder);
     } else {
+        if (!add_missing(FailureFolder(copy.example->folder), of_bug)) return {};
         print_out("{} already has this failure\n", home);
     }
     if (is_known)

@@ -13,10 +13,11 @@ struct KeepRequest {
     std::string name{};    // empty: one such as stale-read; a taken name gets another example
     std::string reason{};  // for --known; empty if the failure should fail the test
     std::string link{};
+    bool shrinks = true;  // for a known bug whose folder has no shrunk run
 };
 
-// Copies the failure into the project, and prints what it has done. If it returns mistakes, nothing
-// has changed.
+// Copies the failure into the project, and prints what it has done. If it returns mistakes, or
+// Ctrl-C ends its shrinking, nothing has changed.
 std::vector<Diagnostic> keep_failure(const scenarios::Project& project, const KeepRequest& request);
 
 // Returns a path such as `parent`/stale-read.

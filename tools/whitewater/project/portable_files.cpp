@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/failure/cause/cause.hpp"
+#include "scenarios/failure/project/known_bug.hpp"
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/campaign/files/json_input.hpp"
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
@@ -82,7 +82,8 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
                                      const std::string& to) {
     const FailureFolder folder(from);
     PortableFiles files;
-    for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file})
+    for (const char* name : {failure_files::scenario, failure_files::shrunk, scenarios::cause_file,
+                             scenarios::known_bug_file})
         if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
     const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
         Json verdict =

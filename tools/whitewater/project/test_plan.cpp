@@ -11,6 +11,7 @@
 #include "scenarios/programs/pipe.hpp"
 #include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
@@ -44,9 +45,10 @@ class TestPlanner {
 
     Mistakes read() {
         for (const auto step : {&TestPlanner::read_options, &TestPlanner::read_profile,
-                                &TestPlanner::read_kept_and_baseline, &TestPlanner::open_raft,
-                                &TestPlanner::check_with_raft, &TestPlanner::open_old_versions,
-                                &TestPlanner::read_scenarios, &TestPlanner::read_base})
+                                &TestPlanner::read_kept_and_baseline, &TestPlanner::read_known_bugs,
+                                &TestPlanner::open_raft, &TestPlanner::check_with_raft,
+                                &TestPlanner::open_old_versions, &TestPlanner::read_scenarios,
+                                &TestPlanner::read_base})
             if (errors_.empty()) (this->*step)();
         return errors_;
     }
@@ -160,6 +162,22 @@ class TestPlanner {
         if (errors_.empty() && plan_.saves_baseline && plan_.baseline->is_edited())
             errors_.push_back(
                 about(baseline_file, "this file has been edited; to replace it, remove it first"));
+    }
+
+    // The list is about the project's library, and not about a Raft that the command line names.
+    // With a base, the comparison decides.
+    void read_known_bugs() {
+        for (const ProjectValue& name : project_.known_bugs) {
+            const auto bugs = known_bugs_in(name.text);
+            if (!bugs && bugs.errors().front().place.line != 0)
+                errors_.push_back(bugs.errors().front());
+            else if (!bugs)
+                errors_.push_back(name.mistake(fmt::format(
+                    "{}: {}", bugs.errors().front().place.file, bugs.errors().front().message)));
+            else if (!names_raft(parsed_) && !has_base())
+                plan_.known_bugs.insert(plan_.known_bugs.end(), bugs.value().begin(),
+                                        bugs.value().end());
+        }
     }
 
     bool has_base() const { return base_ && base_.text != no_base; }

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/failure/project/kept_failure.hpp"
+#include "scenarios/failure/project/known_bug.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
 #include "tools/whitewater/campaign/plan/versions/base.hpp"
 #include "tools/whitewater/project/baseline.hpp"
@@ -20,6 +21,7 @@ struct TestPlan {
     // these examples.
     std::vector<scenarios::KeptFailure> untried_kept;
     std::vector<scenarios::Exemption> why_untried;  // for each of them
+    std::vector<scenarios::KnownBug> known_bugs;    // empty if there is a base
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 

@@ -9,6 +9,7 @@
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/summarize/bug_sightings.hpp"
 #include "tools/whitewater/project/change_summary.hpp"
 #include "tools/whitewater/project/kept_entries.hpp"
 #include "tools/whitewater/project/reach/unreached.hpp"
@@ -37,14 +38,18 @@ std::string title_of_test(const TestPlan& plan) {
 void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<FoundCause>& causes,
                     std::vector<ListedFailure>& entries) {
     const scenarios::KnownCauses& known = pipeline.classifier().known();
+    const scenarios::BugList& listed_bugs = pipeline.classifier().listed_bugs();
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const scenarios::FailedRun& example = *causes[i].example;
         std::vector<std::string>& notes = entries[i].notes;
-        const std::string difference = known.difference_from_kept(example.pattern);
+        std::string difference = known.difference_from_kept(example.pattern);
+        if (difference.empty()) difference = listed_bugs.why_not_excused(example.pattern);
         if (!difference.empty()) notes.insert(notes.begin(), difference);
         if (plan.options.base) ChangeSummary(plan, pipeline).explain_new(example, entries[i]);
     }
     for (const ListedFailure& entry : listed_kept(known, pipeline.summary().plan()))
+        entries.push_back(entry);
+    for (const ListedFailure& entry : listed_sightings(listed_bugs, pipeline.summary()))
         entries.push_back(entry);
     if (!plan.options.base) return;
     for (const ListedFailure& entry : ChangeSummary(plan, pipeline).list_excused())
@@ -76,7 +81,7 @@ void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) 
 // runs alone.
 void explain_known_words(const TestPlan& plan, std::vector<ListedFailure>& entries) {
     const auto is_known_by_id = [](const ListedFailure& entry) {
-        return entry.status == Status::known && entry.folder.empty();
+        return entry.status == Status::known && entry.folder.empty() && !entry.is_of_bug_list;
     };
     std::erase_if(entries, [&](const ListedFailure& entry) {
         return is_known_by_id(entry) && !plan.options.known.contains(entry.finding.id);
@@ -108,8 +113,9 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     std::erase_if(digest.failures, [](const ListedFailure& failure) {
         return failure.finding.verdict == scenarios::Verdict::interrupted;
     });
-    for (ListedFailure& failure : digest.failures) {
+    for (ListedFailure& failure : digest.failures)
         if (failure.status == Status::found) failure.status = Status::is_new;
+    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
         if (!failure.sums_up_others()) ++counts[failure.status];
         if (!step.empty() || failure.folder.empty()) continue;
         // The verdict `usage` means bad input, such as a run beyond the limits, and no bug to keep.
@@ -161,6 +167,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
                                            list_by_status(plan, pipeline, causes, entries);
                                        });
     explain_known_words(plan, digest.failures);
+    digest.details += rate_lines(pipeline.classifier().listed_bugs());
     if (!runs.has_stopped_early()) {
         compare_advice(plan, runs.advice(), digest);
         if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);

@@ -66,7 +66,10 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
                  .simulation = plan.options,
                  .show_comparison =
                      [this](double done) { show_progress(done, "comparing with the base"); },
-                 .fails_fast = plan.fails_fast}) {}
+                 .fails_fast = plan.fails_fast,
+                 .names_upstream_bugs = plan.known_bugs.empty()}) {
+    pipeline_.classifier().listed_bugs() = scenarios::BugList(plan.known_bugs);
+}
 
 Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
                              std::function<void()> show_progress) {

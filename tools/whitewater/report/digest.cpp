@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
+#include <utility>
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/common_name.hpp"
@@ -75,7 +76,9 @@ nlohmann::ordered_json failure_json(const ListedFailure& failure) {
             {"notes", failure.notes},
             {"first_difference", text_or_null(failure.first_difference)},
             {"resembles", resemblance_sentences(failure)},
-            {"belongs_to", text_or_null(failure.upgrade ? name_of(failure.upgrade->owner) : "")}};
+            {"belongs_to", text_or_null(failure.upgrade ? name_of(failure.upgrade->owner) : "")},
+            {"later_runs", failure.later_runs},
+            {"later_ids", failure.later_ids}};
 }
 
 nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
@@ -88,6 +91,17 @@ nlohmann::ordered_json remarks_json(const std::vector<ListedRemark>& remarks) {
     return list;
 }
 
+void sort_by_status(std::vector<ListedFailure>& failures,
+                    Urgency (*urgency_within_status)(const ListedFailure&)) {
+    // `found` ranks as `is_new`, because both fail.
+    const auto rank = [&](const ListedFailure& failure) {
+        return std::pair(std::max(failure.status, ListedFailure::Status::is_new),
+                         urgency_within_status(failure));
+    };
+    std::stable_sort(failures.begin(), failures.end(),
+                     [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+}
+
 }  // namespace
 
 Urgency urgency_of(const scenarios::Finding& finding) {
@@ -98,13 +112,19 @@ Urgency urgency_of(const scenarios::Finding& finding) {
 }
 
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures) {
-    // `found` ranks as `is_new`, because both fail.
-    const auto rank = [](const ListedFailure& failure) {
-        return std::pair(std::max(failure.status, ListedFailure::Status::is_new),
-                         urgency_of(failure.finding));
-    };
-    std::stable_sort(failures.begin(), failures.end(),
-                     [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
+    sort_by_status(failures,
+                   [](const ListedFailure& failure) { return urgency_of(failure.finding); });
+    return failures;
+}
+
+std::vector<ListedFailure> once_for_each_run(std::vector<ListedFailure> failures) {
+    std::erase_if(failures, [](const ListedFailure& failure) {
+        return failure.later_runs > 0 && failure.later_runs == failure.runs;
+    });
+    for (ListedFailure& failure : failures) failure.runs -= std::exchange(failure.later_runs, 0);
+    sort_by_status(failures, [](const ListedFailure& failure) {
+        return urgency_of(failure.later_harm ? failure.later_harm->finding : failure.finding);
+    });
     return failures;
 }
 
@@ -118,6 +138,10 @@ std::string label_of(const ListedFailure& failure) {
 std::string title_of(const ListedFailure& failure) {
     const scenarios::Finding& finding = failure.finding;
     return finding.verdict == Verdict::passed ? finding.id : common_name(finding);
+}
+
+std::string later_harm_text(const ListedFailure& failure) {
+    return failure.later_harm ? ", then " + common_name(failure.later_harm->finding) : "";
 }
 
 std::string id_or_files_of(const ListedFailure& failure) {
@@ -186,6 +210,11 @@ std::vector<std::string> facts_about(const ListedFailure& failure, Length length
         facts.push_back(length == Length::brief ? short_harm_note(failure.harm) : failure.harm);
     // Never cut, because any of these may be as grave as a lost write.
     add("It also fails: ", failure.other_ids, Length::complete);
+    add("Later in the same runs: ", failure.later_ids, Length::complete);
+    if (const auto& harm = failure.later_harm)
+        facts.push_back(fmt::format("{} went on to {}{}{}", counted(harm->runs, "run"),
+                                    harm->finding.id, harm->folder.empty() ? "" : ": ",
+                                    harm->folder));
     add("Also in: ", failure.other_scenarios, length);
     if (length == Length::complete) add("Advice on the same invariant: ", failure.advice, length);
     for (const std::string& sentence : resemblance_sentences(failure)) facts.push_back(sentence);

@@ -25,6 +25,13 @@ struct SimilarBug {
     std::string words_before_link() const { return "It resembles \"" + title + "\":"; }
 };
 
+// A harm that came after a lesser failure of the same run, without a known link to it.
+struct LaterHarm {
+    scenarios::Finding finding{};
+    std::uint64_t runs = 0;
+    std::string folder{};
+};
+
 // One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands such as `run` and `explore`, which can't tell new failures from
@@ -51,6 +58,11 @@ struct ListedFailure {
     // For a failed step in a test with a base: the files that have this step.
     std::set<std::string> scenario_files{};
     std::optional<scenarios::UpgradeVerdict> upgrade{};  // if its run had two versions
+    // Those of `runs` that had an earlier failure. People see them only under that one.
+    std::uint64_t later_runs = 0;
+    std::vector<std::string> later_ids{};   // of the failures that came after this one
+    std::optional<LaterHarm> later_harm{};  // the worst of them, if it is worse than `finding`
+    bool is_of_bug_list = false;  // `known-bugs` excuses it, so a brief summary has only one line
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
@@ -113,11 +125,16 @@ Urgency urgency_of(const scenarios::Finding& finding);
 
 // Returns the failures sorted by their status, and then by their urgency.
 std::vector<ListedFailure> worst_first(std::vector<ListedFailure> failures);
+// Returns the entries for people, the worst first. Each run counts only for its first failure, and
+// an entry that has no run left is dropped.
+std::vector<ListedFailure> once_for_each_run(std::vector<ListedFailure> failures);
 
 // Returns "FAIL", "NEW", "inconclusive", "pre-existing", "known", "gone", or "fixed".
 std::string label_of(const ListedFailure& failure);
 // Returns the failure's common name, such as "stale read". For an ID from --known, returns that ID.
 std::string title_of(const ListedFailure& failure);
+// Returns ", then lost write" for the heading of a failure with a `later_harm`, or an empty string.
+std::string later_harm_text(const ListedFailure& failure);
 // Returns the failure's `scenario_files`, or else its ID.
 std::string id_or_files_of(const ListedFailure& failure);
 // Returns the names of all old failures as one line, or an empty string if there are none.

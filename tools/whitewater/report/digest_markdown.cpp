@@ -58,9 +58,9 @@ std::string markdown_explanation(const ListedFailure& failure) {
 // about its cause, and how to repeat it. Its text may come from the Raft under test, so it is
 // escaped.
 std::string markdown_section(const ListedFailure& failure) {
-    std::string text =
-        fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
-                    markdown_escaped(title_of(failure)), markdown_escaped(id_or_files_of(failure)));
+    std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
+                                   markdown_escaped(title_of(failure) + later_harm_text(failure)),
+                                   markdown_escaped(id_or_files_of(failure)));
     if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
     if (!failure.first_run.empty()) text += ", first with " + markdown_escaped(failure.first_run);
     text += ": " + markdown_explanation(failure);
@@ -110,7 +110,7 @@ std::string join_within_limit(const std::vector<std::string>& parts, std::size_t
 std::string to_markdown(const Digest& digest) {
     std::vector<std::string> sections;
     std::vector<std::string> rows;
-    for (const ListedFailure& failure : worst_first(digest.failures)) {
+    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
         if (failure.needs_attention())
             sections.push_back(markdown_section(failure));
         else if (failure.status != ListedFailure::Status::old)

@@ -49,8 +49,8 @@ class DigestText {
     // share one.
     std::string text_of(const Digest& digest) {
         if (!digest.title.empty()) text_ = printable(digest.title) + "\n\n";
-        const std::vector<ListedFailure> failures =
-            worst_first(is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
+        const std::vector<ListedFailure> failures = once_for_each_run(
+            is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         // The first old failure prints this line and empties it. add() then ignores the empty text.
         std::string old_failures = old_failures_line(failures);
         const bool has_old = !old_failures.empty();
@@ -100,6 +100,7 @@ class DigestText {
         const std::string title = title_of(failure);
         const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
+        if (failure.is_of_bug_list) return add(words + runs, label_of(failure));
         add(scenarios::cut_at_word(words, line_width - label_width_ - runs.size()) + runs,
             label_of(failure));
         for (const std::string& fact :
@@ -114,6 +115,7 @@ class DigestText {
         std::string name = title_of(failure);
         const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
         if (name != id) name += " (" + id + ")";
+        name += later_harm_text(failure);
         std::string runs = in_runs(failure);
         // In the brief form, a failure with a command names its first run beside that command
         // instead.

@@ -22,9 +22,9 @@ namespace {
 
 using Keys = std::vector<std::string_view>;
 
-const Keys top_keys = {"raft",    "command",   "source",       "version", "build",
-                       "fail-on", "scenarios", "set",          "options", "profile",
-                       "known",   "format",    "base-fallback"};
+const Keys top_keys = {"raft",    "command",   "source",        "version",   "build",
+                       "fail-on", "scenarios", "set",           "options",   "profile",
+                       "known",   "format",    "base-fallback", "known-bugs"};
 const Keys profile_keys = {"seeds", "search", "scenario-seeds", "base", "upgrade-from"};
 const Keys known_keys = {"failure", "id", "reason", "link"};
 
@@ -156,6 +156,7 @@ class ProjectParser {
             refuse(fallback, R"(write "release" or "none")");
         project_.base_fallback = fallback;
         project_.scenarios = texts_in(top.get("scenarios"), "@all");
+        project_.known_bugs = texts_in(top.get("known-bugs"), "@upstream/etcd");
         project_.settings = texts_in(top.get("set"), "nodes=3");
         for (const auto& [name, node] : table_in(top.get("options"), "[options]"))
             project_.options[std::string(name.str())] = text_in(&node, "on");

@@ -134,7 +134,10 @@ void run_campaign(const CampaignRequest& campaign, const SimulationOptions& opti
         scenarios::RunResult& result = answer.result;
         result.seed = run.seed;
         result.raft = options.raft();
-        if (!result.findings.empty() && !is_inconclusive(result)) {
+        const bool has_only_listed_bugs =
+            !answer.failures.empty() &&
+            std::all_of(answer.failures.begin(), answer.failures.end(), campaign.is_listed_bug);
+        if (!result.findings.empty() && !is_inconclusive(result) && !has_only_listed_bugs) {
             const std::string& id = result.findings[0].id;
             // A run that was the first in its process can't depend on earlier runs.
             if (!outcome->is_alone && !confirmed.contains({run.scenario, id}))

@@ -27,6 +27,10 @@ struct CampaignRequest {
     std::chrono::seconds slow_run_after{};  // the least time before a run is reported as slow
     // How far `task` looks for further failures in a run.
     scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
+    // Returns true for a failure that will get no report, and so isn't worth a confirmation.
+    std::function<bool(const scenarios::FailedRun&)> is_listed_bug = [](const auto&) {
+        return false;
+    };
 };
 
 // Executes the runs in workers, and passes each result to `campaign.take`, in the order of the

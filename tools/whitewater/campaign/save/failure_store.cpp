@@ -52,6 +52,11 @@ FailureStore::Example& FailureStore::example_of(const FailedRun& failed) {
     return examples_.emplace(failed.folder, std::move(example)).first->second;
 }
 
+// A later failure isn't shrunk, because fixing the first one of its run often removes it.
+bool FailureStore::shrinks(const FailedRun& failed) const {
+    return options_.shrinks && can_shrink(failed.finding.verdict) && !failed.is_later();
+}
+
 bool FailureStore::searches_harm(const FailedRun& failed) const {
     return options_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
 }
@@ -60,7 +65,7 @@ bool FailureStore::searches_harm(const FailedRun& failed) const {
 // folder. It may have been killed while it saved or shrank the failure.
 bool FailureStore::is_finished(const FailedRun& failed) const {
     const char* last = failure_files::report;
-    if (options_.shrinks && can_shrink(failed.finding.verdict))
+    if (shrinks(failed))
         last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
     return options_.is_resumed && FailureFolder(failed.folder).has(last);
 }
@@ -72,11 +77,10 @@ std::vector<FailedRun> FailureStore::save_new(const RunResult* found) {
     for (FailedRun& failed : std::exchange(unsaved_, {})) {
         // A finished failure takes its ID, too. Otherwise, a resumed search would shrink a second
         // failure with that ID.
-        const bool is_first_with_id = queued_ids_.insert(failed.finding.id).second;
+        const bool is_first_with_id =
+            !failed.is_later() && queued_ids_.insert(failed.finding.id).second;
         if (is_finished(failed)) continue;
-        const bool is_shrinkable =
-            options_.shrinks && can_shrink(failed.finding.verdict) && !failed.folder.empty();
-        if (is_first_with_id && is_shrinkable)
+        if (is_first_with_id && shrinks(failed) && !failed.folder.empty())
             unshrunk_.emplace(urgency_of(failed.finding), failed);
         saved.push_back(std::move(failed));
     }
@@ -89,9 +93,9 @@ void FailureStore::announce(const FailedRun& failed, const char* opening) {
     line_.clear();
     const Plan& plan = campaign_.summary.plan();
     const std::size_t index = failed.run.scenario;
-    print_err("{}seed {}{} fails: {}\n", opening, failed.run.seed,
+    print_err("{}seed {}{} {}fails: {}\n", opening, failed.run.seed,
               plan.is_all_drawn(index) ? "" : " of " + plan.name_of_scenario(index),
-              failed.finding.id);
+              failed.is_later() ? "also " : "", failed.finding.id);
     last_announced_id_ = failed.finding.id;
 }
 
@@ -199,8 +203,7 @@ FailureFolder FailureStore::save_example(FailedRun failed, const std::function<b
         failed.folder = folder_of_example(failed);
     }
     save(failed, nullptr);
-    const bool is_due =
-        options_.shrinks && can_shrink(failed.finding.verdict) && !is_finished(failed);
+    const bool is_due = shrinks(failed) && !is_finished(failed);
     if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
         print_err("shrinking {}\n", failed.folder);
         shrink(failed);

@@ -70,6 +70,7 @@ class FailureStore {
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     Example& example_of(const scenarios::FailedRun& failed);
+    bool shrinks(const scenarios::FailedRun& failed) const;
     bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
     void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);

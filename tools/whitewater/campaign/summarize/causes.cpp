@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/runner/findings.hpp"
+#include "tools/whitewater/campaign/summarize/later_failures.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 
@@ -14,8 +15,26 @@ using scenarios::Ingredients;
 
 namespace {
 
-// Returns the faults and features that the folder's shrunk run had up to `symptom`, the ID with
-// which the failure began. Returns nullopt if the folder has no shrunk run with this ID.
+// Returns the finding that names a cause. Its example may repeat only a get, while the shrunk run
+// repeats a put. The summary explains the shrunk run, so its title must be "duplicate write".
+scenarios::Finding finding_for_title(const FoundCause& found) {
+    const scenarios::Finding& original = found.example->finding;
+    if (original.subcase != scenarios::Subcase::logged_read) return original;
+    if (const auto trace = load_trace(found.folder.file(failure_files::shrunk_trace)))
+        for (const scenarios::Finding& shrunk : scenarios::findings_of(trace.value()))
+            if (shrunk.id == original.id && shrunk.subcase != original.subcase) return shrunk;
+    return original;
+}
+
+std::vector<scenarios::RunList> runs_of(const std::vector<FoundCause>& causes) {
+    std::vector<scenarios::RunList> groups;
+    groups.reserve(causes.size());
+    for (const FoundCause& found : causes) groups.push_back(found.runs);
+    return groups;
+}
+
+}  // namespace
+
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
                                               const std::string& symptom) {
     if (!folder.has(failure_files::shrunk)) return std::nullopt;
@@ -37,19 +56,6 @@ std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
     return std::nullopt;
 }
 
-// Returns the finding that names a cause. Its example may repeat only a get, while the shrunk run
-// repeats a put. The summary explains the shrunk run, so its title must be "duplicate write".
-scenarios::Finding finding_for_title(const FoundCause& found) {
-    const scenarios::Finding& original = found.example->finding;
-    if (original.subcase != scenarios::Subcase::logged_read) return original;
-    if (const auto trace = load_trace(found.folder.file(failure_files::shrunk_trace)))
-        for (const scenarios::Finding& shrunk : scenarios::findings_of(trace.value()))
-            if (shrunk.id == original.id && shrunk.subcase != original.subcase) return shrunk;
-    return original;
-}
-
-}  // namespace
-
 // Groups the failed runs by cause. group_by_cause() takes the earliest run of a group as its
 // example, so the runs are first sorted from the best example to the worst. It asks for an
 // example's shrunk run to learn which faults and features the cause needs.
@@ -64,7 +70,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // `merge` names the example that a single machine would.
         const bool is_first = is_saved && summary.is_first(*run);
         // The smallest rank is the best, hence the negations. The run's ID breaks ties.
-        return std::tuple(!classifier.blames_upgrade(*run), !is_first, !is_saved,
+        return std::tuple(run->is_later(), !classifier.blames_upgrade(*run), !is_first, !is_saved,
                           urgency_of(run->finding), run->pattern.events, run->run);
     };
     std::multimap<decltype(rank(nullptr)), const FailedRun*> ranked;
@@ -84,6 +90,9 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         // group_by_cause() has called `shrink` for each example, so `folders` has it.
         causes.push_back({group, folders.at(group.example)});
     }
+    const std::vector<scenarios::RunList> later = later_failures_of(runs_of(causes));
+    for (std::size_t i = 0; i < causes.size(); ++i)
+        for (const FailedRun* failed : later[i]) causes[i].cause.later.merge(ids_of(*failed));
     return causes;
 }
 
@@ -118,8 +127,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
         entry.upgrade = upgrade_verdict_in(found.folder);
-        // Only a shrunk run shows what is needed. The original has most ingredients by chance.
-        if (found.shrunk) entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
+        entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         std::set<std::string> ids;
         std::set<std::size_t> scenarios;
         scenarios::RunList same_id;
@@ -136,6 +144,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         add_other_ids_and_scenarios(ids, scenarios, summary.plan(), entry);
         entries.push_back(std::move(entry));
     }
+    add_later_failures(runs_of(causes), entries);
     return entries;
 }
 

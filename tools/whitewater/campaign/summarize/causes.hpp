@@ -23,10 +23,16 @@ enum class ExamplePreference : std::uint8_t { saved, short_runs };
 
 // Groups the summary's failed runs by cause. Each cause's example is its gravest run and, among
 // equally grave ones, the shortest. With ExamplePreference::saved, a run that has a folder goes
-// first. A failure of the upgrade goes before all those.
+// first. A failure of the upgrade goes before all those, and a run's first failure before any later
+// one.
 std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_of,
                                   const scenarios::FailureClassifier& classifier,
                                   ExamplePreference prefer);
+
+// Returns the faults and features that the folder's shrunk run had up to `symptom`, the ID with
+// which the failure began. Returns nullopt if the folder has no shrunk run with this ID.
+std::optional<scenarios::Ingredients> shrunk_ingredients(const FailureFolder& folder,
+                                                         const std::string& symptom);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);

@@ -43,6 +43,7 @@ void Summary::add_failure(const scenarios::FailedRun& failed) {
     const RunId run = failed.run;
     CampaignProblem& problem = failed_[{run.scenario, failed.finding.id}];
     ++problem.runs;
+    if (failed.is_later()) ++problem.later_runs;
     if (problem.runs == 1 || run.seed < problem.seed) {
         problem.finding = failed.finding;
         problem.scenario = run.scenario;

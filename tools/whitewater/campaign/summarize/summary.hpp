@@ -21,9 +21,10 @@ struct CampaignProblem {
     scenarios::Finding finding;
     std::optional<std::size_t> scenario{};          // nullopt: it is about the whole campaign
     std::vector<std::string> command_and_folder{};  // how to repeat it; the folder may be missing
-    std::uint64_t runs = 0;       // the runs that have it; 0 if only all runs together show it
-    std::uint64_t seed = 0;       // of the first run
-    std::set<std::string> ids{};  // of all findings that belong to it
+    std::uint64_t runs = 0;        // the runs that have it; 0 if only all runs together show it
+    std::uint64_t later_runs = 0;  // those of them that are listed under an earlier failure
+    std::uint64_t seed = 0;        // of the first run
+    std::set<std::string> ids{};   // of all findings that belong to it
     std::map<std::uint64_t, scenarios::UpgradeVerdict> upgrades{};  // by the seed that was compared
 };
 
@@ -59,7 +60,7 @@ class Summary {
     void list_causes(std::vector<ListedFailure> causes) { causes_ = std::move(causes); }
 
     const Plan& plan() const { return plan_; }
-    scenarios::RunList failed_runs() { return failed_runs_.all(); }
+    scenarios::RunList failed_runs() const { return failed_runs_.all(); }
     // Returns true if no earlier run has a failure that has this ID and began in the same way.
     bool is_first(const scenarios::FailedRun& failed) const {
         return first_runs_.at({failed.finding.id, beginning_of_pattern(failed.pattern)}) ==

@@ -8,6 +8,7 @@
 #include "scenarios/failure/report/course_lab.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/summarize/later_failures.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
@@ -131,6 +132,11 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& 
         group.runs += problem.runs;
         add_other_ids_and_scenarios(problem.ids, {*problem.scenario}, plan_, group);
     }
+    if (causes_) return groups;
+    std::vector<scenarios::RunList> runs(groups.size());
+    for (const scenarios::FailedRun* failed : failed_runs())
+        runs[positions.at(failed->finding.id)].push_back(failed);
+    add_later_failures(runs, groups);
     return groups;
 }
 
@@ -152,7 +158,8 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
                 failure.advice.push_back(advice.first);
         }
     for (ListedFailure& failure : entries)
-        failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
+        if (!failure.is_of_bug_list)
+            failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
     if (const auto last_finished = plan_.declared.lab_part) {
         for (ListedFailure& failure : entries) {
             const std::vector<std::string> notes = scenarios::notes_for_student(
@@ -265,8 +272,9 @@ Digest Summary::digest() const {
             digest.checked.emplace_back(raft::check_names()[i]);
     add_remarks(digest);
     add_notes(digest);
-    for (ListedFailure& failure : digest.failures) {
+    for (ListedFailure& failure : digest.failures)
         failure.command = without_comment(plan_, failure.command);  // the title names the Raft
+    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
         // A kept failure has no first run, and its own entry shows the command.
         if (digest.next.empty() && failure.fails() && !failure.folder.empty() &&
             !failure.first_run.empty())

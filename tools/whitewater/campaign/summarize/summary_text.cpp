@@ -142,7 +142,8 @@ std::string Summary::details() const {
 
 std::string Summary::figures() const {
     std::set<std::string> ids;
-    for (const auto& [scenario_and_id, problem] : failed_) ids.insert(scenario_and_id.second);
+    for (const auto& [scenario_and_id, problem] : failed_)
+        if (problem.runs > problem.later_runs) ids.insert(scenario_and_id.second);
     const std::size_t ways = ids.size();
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,

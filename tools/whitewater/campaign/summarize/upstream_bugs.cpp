@@ -1,11 +1,10 @@
-// Reads the fields "Bug", "IDs", "Needs", and "Issue" of the scenarios in @upstream.
+// Reads the scenarios in @upstream as known bugs, and compares a shrunk failure with them.
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
-#include <sstream>
 #include <utility>
 
 #include "scenarios/failure/files.hpp"
@@ -16,32 +15,6 @@
 namespace whitewater::tools {
 
 namespace {
-
-// Returns the folder in @upstream for the name that an adapter declares. Going by that name also
-// works for a fork, whose copy of the adapter declares the same one.
-std::string adapter_named(const std::string& raft) {
-    const std::map<std::string, std::string> others{
-        {"etcd", "etcd-server"}, {"etcd raft", "etcd"}, {"hashicorp/raft", "hashicorp"}};
-    return others.contains(raft) ? others.at(raft) : raft;
-}
-
-bool matches_id_patterns(const std::string& id, const std::string& patterns) {
-    std::istringstream words(patterns);
-    for (std::string word; words >> word;)
-        if (word.ends_with('*') ? id.starts_with(word.substr(0, word.size() - 1)) : id == word)
-            return true;
-    return false;
-}
-
-std::vector<std::string> parts_of_field(std::string_view field, std::string_view separator) {
-    std::vector<std::string> parts;
-    for (std::size_t start = 0; start < field.size();) {
-        const std::size_t end = std::min(field.find(separator, start), field.size());
-        parts.emplace_back(field.substr(start, end - start));
-        start = end + separator.size();
-    }
-    return parts;
-}
 
 // Returns false for a failure that is new against a base, or that the user has kept.
 // A change may bring a second bug with the symptoms of an old one. The old one's name would then
@@ -69,16 +42,37 @@ scenarios::Ingredients ingredients_of_shrunk_run(const scenarios::FailureFolder&
 
 }  // namespace
 
-// Returns true if the shrunk run has all that a known bug needs, and no major feature beyond that.
-// `needs` lists ingredients with ", " between them, and each may have alternatives with " or ".
-bool agrees_with_needs(const scenarios::Ingredients& run, const std::string& needs) {
-    const auto is_in_run = [&run](const std::string& name) { return run.contains(name); };
-    scenarios::Ingredients named;
-    for (const std::string& need : parts_of_field(needs, ", ")) {
-        const std::vector<std::string> alternatives = parts_of_field(need, " or ");
-        if (std::none_of(alternatives.begin(), alternatives.end(), is_in_run)) return false;
-        named.insert(alternatives.begin(), alternatives.end());
+Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios) {
+    const Result<std::vector<ScenarioFile>> files = find_scenarios({scenarios});
+    if (!files) return files.errors();
+    std::vector<scenarios::KnownBug> bugs;
+    for (const ScenarioFile& file : files.value()) {
+        const Result<std::string> text = read_scenario_text(file);
+        if (!text) return text.errors();
+        using enum scenarios::BugText;
+        const auto bug = parse_known_bug(
+            text.value(), file.name, file.path.ends_with(".txt") ? own_file : comment_of_scenario);
+        if (!bug) return bug.errors();
+        bugs.push_back(bug.value());
     }
+    return bugs;
+}
+
+// Going by the declared name also works for a fork, whose copy of the adapter declares the same
+// one.
+std::string upstream_of(const std::string& raft) {
+    const std::map<std::string, std::string> others{
+        {"etcd", "etcd-server"}, {"etcd raft", "etcd"}, {"hashicorp/raft", "hashicorp"}};
+    return fmt::format("@{}/{}", upstream_folder, others.contains(raft) ? others.at(raft) : raft);
+}
+
+bool agrees_with_needs(const scenarios::Ingredients& run, const scenarios::FailureCause& cause) {
+    // A shrunk run names no default.
+    const scenarios::Ingredients needs =
+        without_kind(cause.needs, scenarios::IngredientKind::default_option);
+    if (!scenarios::lacking({.ingredients = run}, {.needs = needs}).empty()) return false;
+    scenarios::Ingredients named;
+    for (const std::string& need : needs) named.merge(scenarios::alternatives_in(need));
     // A run may reach each of these by a change of members, and a snapshot may be sent once it
     // exists.
     for (const char* configuration : {"joint", "learner", "one_voter"})
@@ -99,28 +93,23 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
                                               const ListedFailure& failure) {
     constexpr std::size_t most_bugs = 2;
     if (raft.empty() || !may_be_upstream_bug(failure)) return {};
-    const auto files =
-        find_scenarios({fmt::format("@{}/{}", upstream_folder, adapter_named(raft))});
-    if (!files) return {};  // @upstream has no folder for this library
+    const auto known = known_bugs_in(upstream_of(raft));
+    if (!known) return {};  // @upstream has no folder for this library
     const auto ingredients = ingredients_of_shrunk_run(scenarios::FailureFolder(failure.folder));
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
-    for (const ScenarioFile& file : files.value()) {
-        const Result<std::string> text = read_scenario_text(file);
-        if (!text) continue;
-        const std::string ids = field_of_comment(text.value(), "IDs");
-        if (!matches_id_patterns(failure.finding.id, ids)) continue;
-        if (!agrees_with_needs(ingredients, field_of_comment(text.value(), "Needs"))) continue;
+    for (const scenarios::KnownBug& bug : known.value()) {
+        const auto is_listed = [&bug](const std::string& id) {
+            return scenarios::has_id_like(bug.cause.symptoms, id) ||
+                   scenarios::has_id_like(bug.cause.later, id);
+        };
+        if (!is_listed(failure.finding.id) || !agrees_with_needs(ingredients, bug.cause)) continue;
         const auto in_common =
-            std::count_if(failure.other_ids.begin(), failure.other_ids.end(),
-                          [&ids](const auto& id) { return matches_id_patterns(id, ids); });
+            std::count_if(failure.other_ids.begin(), failure.other_ids.end(), is_listed);
         if (in_common < most_in_common) continue;
         if (in_common > most_in_common) closest.clear();
         most_in_common = in_common;
-        const std::string title = field_of_comment(text.value(), "Bug");
-        const std::string issue = field_of_comment(text.value(), "Issue");
-        // Without a link to an issue, point to the scenario that shows the bug.
-        closest.try_emplace(title, issue.starts_with("https://") ? issue : file.name);
+        closest.try_emplace(bug.title, bug.link);
     }
     // If many known bugs match, as for a stalled cluster, the match says too little, so name none.
     if (closest.size() > most_bugs) return {};

@@ -5,10 +5,17 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/ingredients.hpp"
+#include "scenarios/failure/project/known_bug.hpp"
 #include "tools/whitewater/report/digest.hpp"
 
 namespace whitewater::tools {
+
+// Returns the bugs that these scenarios describe. `scenarios` is a word such as "@upstream/etcd", a
+// file, or a folder.
+Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios);
+// Returns the name in @upstream for the name that an adapter declares, such as "@upstream/etcd".
+// REQUIRES: that isn't empty.
+std::string upstream_of(const std::string& raft);
 
 // Returns the known bugs that have the failure's ID, and whose needs agree with the shrunk run in
 // its folder. Returns none if there is no such run, if the failure is new against a base, or if the
@@ -16,8 +23,8 @@ namespace whitewater::tools {
 std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
                                               const ListedFailure& failure);
 
-// Returns true if a shrunk run agrees with a field such as "Needs: members, restart or disk_error".
-// Its words are the names of ingredients. An empty field agrees with no run.
-bool agrees_with_needs(const scenarios::Ingredients& run, const std::string& needs);
+// Returns true if a shrunk run has what the cause needs, and no major feature beyond that. A cause
+// that needs nothing agrees with no run.
+bool agrees_with_needs(const scenarios::Ingredients& run, const scenarios::FailureCause& cause);
 
 }  // namespace whitewater::tools

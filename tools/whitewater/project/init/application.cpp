@@ -113,9 +113,11 @@ Result<NewProject> project_for_state_machine(const RaftDependency& library) {
              "'raft snapshot-every 10' and 'raft keep 0'.",
              "Run 'whitewater test', and commit these files."},
         .guide = "storage.md#your-own-state-machine"};
-    return with_settings(
-        project, "application",
-        {{"{adapter}", library.adapter}, {"{library}", library.name}, {"{seeds}", "100"}});
+    return with_settings(project, "application",
+                         {{"{adapter}", library.adapter},
+                          {"{library}", library.name},
+                          {"{known_bugs}", known_bugs_of(library.adapter)},
+                          {"{seeds}", "100"}});
 }
 
 }  // namespace whitewater::tools::init

@@ -109,6 +109,7 @@ Result<NewProject> project_for_checkout(const LibraryManifest& library) {
         project, "library",
         {{"{adapter}", adapter},
          {"{library}", library.library},
+         {"{known_bugs}", known_bugs_of(library.name)},
          {"{build}\n", build},
          {"{seeds}", "1000"},
          {commented_base_line,

@@ -4,6 +4,7 @@
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/library.hpp"
 
 namespace whitewater::tools::init {
 
@@ -28,6 +29,10 @@ Result<NewProject> with_settings(NewProject project, const std::string& kind, Te
     if (!text) return text.errors();
     project.files.emplace_back("whitewater.toml", text.value());
     return project;
+}
+
+std::string known_bugs_of(const std::string& adapter) {
+    return fmt::format("@{}/{}", upstream_folder, adapter.substr(1));
 }
 
 bool fits_in_settings(const std::string& path) {

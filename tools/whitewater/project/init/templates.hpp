@@ -25,6 +25,9 @@ Result<std::string> changed_copy(const std::filesystem::path& source, const Text
 // Adds whitewater.toml. The template `kind` has its lines about the Raft.
 Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values);
 
+// Returns the value of `known-bugs` for a bundled adapter, such as "@etcd".
+std::string known_bugs_of(const std::string& adapter);
+
 // Returns true if the path can stand in double quotes for the shell, within single quotes for TOML.
 bool fits_in_settings(const std::string& path);
 

@@ -102,7 +102,7 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
 // because the page lists them elsewhere.
 void Summary::add_findings(CampaignPage& page, Stage stage) const {
     using enum CampaignPage::Kind;
-    for (ListedFailure& failure : failures(stage)) {
+    for (ListedFailure& failure : once_for_each_run(failures(stage))) {
         failure.harm.clear();  // the page shows it with the explanation instead
         std::vector<std::string> facts = facts_about(failure, Length::complete);
         for (const std::string& fact : {failure.reason, failure.link})
@@ -114,7 +114,8 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
         page.findings.push_back({failure.needs_attention() ? kind_on_page(failure.finding) : known,
                                  failure.finding.id, failure.finding.sentence, failure.runs,
                                  failure.first_run, failure.command, failure.folder,
-                                 title_of(failure), facts, is_compared ? label_of(failure) : ""});
+                                 title_of(failure) + later_harm_text(failure), facts,
+                                 is_compared ? label_of(failure) : ""});
     }
     for (const auto& [id, group] : total_.advice)
         page.findings.push_back({advice, id, group.example.sentence, group.runs,

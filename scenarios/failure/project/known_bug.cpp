@@ -1,0 +1,185 @@
+// Reads and writes the lines that describe a known bug, and refuses each word that it doesn't know.
+#include "scenarios/failure/project/known_bug.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <charconv>
+#include <map>
+#include <vector>
+
+#include "scenarios/language/parse/suggest.hpp"
+#include "sim/base/lines.hpp"
+#include "sim/base/printable.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// Those after "Issue" are only for people.
+const std::vector<std::string_view> field_names = {
+    "Bug", "IDs", "Needs", "Later", "Rate", "Issue", "Cause", "Control", "Found by", "Run with"};
+
+// Returns the nonempty parts of the text between any of the separators.
+std::vector<std::string_view> parts_between(std::string_view text, const char* separators) {
+    std::vector<std::string_view> parts;
+    while (!text.empty()) {
+        const std::string_view part = text.substr(0, text.find_first_of(separators));
+        if (!part.empty()) parts.push_back(part);
+        text.remove_prefix(std::min(part.size() + 1, text.size()));
+    }
+    return parts;
+}
+
+std::string with_single_spaces(std::string_view text) {
+    return fmt::to_string(fmt::join(parts_between(text, " \t\r"), " "));
+}
+
+class BugParser {
+  public:
+    BugParser(const std::string& file, BugText form) : file_(file), form_(form) {}
+
+    Result<KnownBug> parse(std::string_view text) {
+        read_fields(text);
+        if (errors_.empty() && !fields_.contains("IDs"))
+            return Diagnostic{
+                {file_},
+                fmt::format("a known bug needs a line such as '{}IDs: recovery.no_leader'",
+                            form_ == BugText::own_file ? "" : "# "),
+                ""};
+        const std::string& issue = fields_["Issue"].value;
+        const std::string& title = fields_["Bug"].value;
+        const KnownBug bug{file_,
+                           title.empty() ? file_ : title,
+                           issue.starts_with("https://") ? issue : file_,
+                           {ids_in(fields_["IDs"]), needs_in(fields_["Needs"]),
+                            rate_in(fields_["Rate"]), ids_in(fields_["Later"])}};
+        if (errors_.empty()) return bug;
+        return errors_.front();
+    }
+
+  private:
+    struct Field {
+        int line = 0;
+        std::string_view source{};
+        std::string value{};
+    };
+
+    void refuse(const Field& field, std::string message) {
+        if (errors_.empty())
+            errors_.push_back({{file_, field.line}, std::move(message), std::string(field.source)});
+    }
+
+    // A scenario's comment may go on with prose after an empty line. In a file of its own, a line
+    // that starts with '#' is a remark.
+    void read_fields(std::string_view text) {
+        const bool is_comment = form_ == BugText::comment_of_scenario;
+        Field* last = nullptr;
+        bool may_be_prose = false;
+        int number = 0;
+        for (std::string_view line : lines_of(text)) {
+            const Field here{++number, line};
+            if (with_single_spaces(line).empty() || (!is_comment && line.starts_with('#')))
+                continue;
+            if (is_comment && !line.starts_with('#')) return;
+            if (is_comment) line.remove_prefix(line.starts_with("# ") ? 2 : 1);
+            const std::string name = with_single_spaces(line.substr(0, line.find(':')));
+            const bool is_field = std::count(field_names.begin(), field_names.end(), name) > 0;
+            may_be_prose |= is_comment && name.empty();
+            if (is_field && line.find(':') != std::string_view::npos) {
+                const auto [field, is_first] = fields_.try_emplace(name, here);
+                if (!is_first)
+                    return refuse(
+                        here, fmt::format("line {} already has '{}'", field->second.line, name));
+                last = &field->second;
+                last->value = with_single_spaces(line.substr(line.find(':') + 1));
+            } else if (last != nullptr && !name.empty() && starts_with_any(line, {" ", "\t"})) {
+                last->value += (last->value.empty() ? "" : " ") + with_single_spaces(line);
+            } else if (may_be_prose) {
+                last = nullptr;
+            } else {
+                return refuse(
+                    here, "expected a line that starts with Bug:, IDs:, Needs:, Later:, or Rate:");
+            }
+        }
+    }
+
+    std::set<std::string> ids_in(const Field& field) {
+        std::set<std::string> ids;
+        for (const std::string_view id : parts_between(field.value, " ,")) {
+            if (id.find_first_of(".*") == std::string_view::npos)
+                refuse(
+                    field,
+                    fmt::format("'{0}' is no whole ID; for all IDs of a check, write '{0}.*'", id));
+            ids.emplace(id);
+        }
+        return ids;
+    }
+
+    Ingredients needs_in(const Field& field) {
+        const std::vector<std::string_view> names = plain_ingredient_names();
+        Ingredients needs;
+        for (const std::string_view part : parts_between(field.value, ",")) {
+            const std::string need = with_single_spaces(part);
+            for (const std::string& name : alternatives_in(need)) {
+                const bool has_prefix = kind_of_ingredient(name) != IngredientKind::circumstance;
+                if (has_prefix || std::count(names.begin(), names.end(), name) > 0) continue;
+                const std::string guess = did_you_mean(name, names);
+                refuse(field,
+                       fmt::format("a bug can't need '{}'{}", name,
+                                   guess.empty()
+                                       ? fmt::format("; write 'option NAME VALUE', or one of {}",
+                                                     fmt::join(names, ", "))
+                                       : guess));
+            }
+            needs.insert(need);
+        }
+        return needs;
+    }
+
+    Rate rate_in(const Field& field) {
+        const auto read = [](std::string_view word, std::uint64_t& number) {
+            const auto [end, error] = std::from_chars(word.begin(), word.end(), number);
+            return error == std::errc() && end == word.end();
+        };
+        constexpr std::uint64_t most_runs = 1'000'000'000'000;
+        const std::vector<std::string_view> words = parts_between(field.value, " ");
+        Rate rate;
+        const bool is_rate = words.size() == 3 && read(words[0], rate.runs) && words[1] == "of" &&
+                             read(words[2], rate.total) && rate.runs <= rate.total &&
+                             rate.total <= most_runs;
+        if (!words.empty() && !is_rate)
+            refuse(field, "write the failed runs and all runs, as in 'Rate: 12 of 3000'");
+        return rate;
+    }
+
+    const std::string& file_;
+    BugText form_;
+    std::map<std::string, Field> fields_;
+    std::vector<Diagnostic> errors_;
+};
+
+}  // namespace
+
+Result<KnownBug> parse_known_bug(std::string_view text, const std::string& file, BugText form) {
+    if (text.find('\0') != std::string_view::npos)
+        return Diagnostic{{file, 1}, "this file is UTF-16 or binary; save it as UTF-8", ""};
+    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
+    return BugParser(file, form).parse(text);
+}
+
+std::string known_bug_text(const FailureCause& cause) {
+    const auto line = [](std::string_view name, const auto& words, std::string_view separator) {
+        return printable(fmt::format("{}:{}{}", name, words.empty() ? "" : " ",
+                                     fmt::join(words, separator))) +
+               "\n";
+    };
+    return "# A failure is this bug if it begins with one of the IDs, and its run has all the "
+           "needs.\n"
+           "# The later IDs are excused only after that, in the same run. You may edit these "
+           "lines.\n" +
+           line("IDs", cause.symptoms, " ") + line("Needs", cause.needs, ", ") +
+           line("Later", cause.later, " ");
+}
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,106 @@
+// Counts the runs that fit each listed bug, and stops excusing them once they are too frequent.
+#include "scenarios/failure/triage/bug_list.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "scenarios/failure/common_name.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+void add_to(BugSighting& sighting, const FailedRun& failed) {
+    sighting.examples.try_emplace(failed.finding.id, failed);
+    sighting.ids.merge(ids_of(failed));
+    if (std::exchange(sighting.last_run, failed.run) != failed.run) sighting.runs += failed.count;
+}
+
+}  // namespace
+
+// A failed step has no ingredients, but its ID names the step, which is specific enough.
+BugList::Bugs BugList::fitting(const FailurePattern& pattern) const {
+    const std::string id = id_without_hash(pattern.symptom);
+    const bool is_failed_step = id != pattern.symptom;
+    Bugs bugs;
+    for (const KnownBug& bug : bugs_)
+        if (is_failed_step ? has_id_like(bug.cause.symptoms, id) : has_cause(pattern, bug.cause))
+            bugs.push_back(&bug);
+    return bugs;
+}
+
+void BugList::count_random_run(const std::vector<FailedRun>& failures) {
+    ++random_runs_;
+    std::set<std::string> names;
+    for (const FailedRun& failed : failures)
+        for (const KnownBug* bug : fitting(failed.pattern)) names.insert(bug->name);
+    for (const std::string& name : names) ++random_runs_of_bug_[name];
+}
+
+Rate BugList::rate_of(const KnownBug& bug) const {
+    const auto counted = random_runs_of_bug_.find(bug.name);
+    return {counted == random_runs_of_bug_.end() ? 0 : counted->second, random_runs_};
+}
+
+std::map<std::string, Rate> BugList::rates() const {
+    std::map<std::string, Rate> rates;
+    for (const KnownBug& bug : bugs_) rates[bug.name] = rate_of(bug);
+    return rates;
+}
+
+// One risen rate is enough. A new stall may be ten times as frequent as the rare bug that it
+// resembles, and still vanish among the runs of a common one that fits it, too.
+const KnownBug* BugList::too_frequent(const Bugs& bugs) const {
+    for (const KnownBug* bug : bugs)
+        if (has_risen(bug->cause.rate, rate_of(*bug), rise_of_known)) return bug;
+    return nullptr;
+}
+
+bool BugList::fits(const FailurePattern& pattern) const {
+    const Bugs bugs = fitting(pattern);
+    return !bugs.empty() && too_frequent(bugs) == nullptr;
+}
+
+BugSighting& BugList::add_sighting(const FailedRun& failed, const Bugs& bugs) {
+    BugsByTitle by_title;
+    for (const KnownBug* bug : bugs) by_title.emplace(bug->title, bug);
+    BugSighting& sighting =
+        sightings_[by_title.size() == 1 ? bugs[0]->title : common_name(failed.finding)];
+    sighting.bugs.merge(by_title);
+    add_to(sighting, failed);
+    return sighting;
+}
+
+bool BugList::excuses(const FailedRun& failed, const std::function<bool()>& is_of_upgrade) {
+    if (std::exchange(latest_run_, failed.run) != failed.run) earlier_in_run_.clear();
+    for (const auto& [bug, sighting] : earlier_in_run_) {
+        if (!may_come_later(failed.pattern, bug->cause)) continue;
+        add_to(*sighting, failed);
+        return true;
+    }
+    Bugs bugs = fitting(failed.pattern);
+    if (failed.is_drawn ? !fits(failed.pattern) : bugs.empty()) return false;
+    if (is_of_upgrade())
+        std::erase_if(bugs,
+                      [](const KnownBug* bug) { return !bug->cause.needs.contains("upgrade"); });
+    if (bugs.empty()) return false;
+    BugSighting& sighting = add_sighting(failed, bugs);
+    for (const KnownBug* bug : bugs) earlier_in_run_.emplace_back(bug, &sighting);
+    return true;
+}
+
+void BugList::note(const FailedRun& failed) {
+    if (const Bugs bugs = fitting(failed.pattern); !bugs.empty()) add_sighting(failed, bugs);
+}
+
+std::string BugList::why_not_excused(const FailurePattern& pattern) const {
+    const KnownBug* bug = too_frequent(fitting(pattern));
+    if (bug == nullptr) return {};
+    return fmt::format("It fits {}, but in {} of {} runs, and that bug had only {} of {}.",
+                       bug->name, rate_of(*bug).runs, random_runs_, bug->cause.rate.runs,
+                       bug->cause.rate.total);
+}
+
+}  // namespace whitewater::scenarios
