@@ -85,6 +85,9 @@ void Checkers::configured(ObservedServer& s, const Observation& o) {
     auto place = std::partition_point(configurations_.begin(), configurations_.end(),
                                       [&o](const auto& each) { return each.id < o.entry; });
     if (place != configurations_.end() && place->id == o.entry) {
+        // n2 has the members of a snapshot up to entry 5, and installs one up to entry 7. Until it
+        // has restored that, it may name entry 5 for the new members, which corrects nothing.
+        if (o.entry.index < s.snapshot) return;
         // n1 removes its entry 5, returns to the members of entry 1, and gets entries 5 to 7. Once
         // it has saved them, it corrects our guess about entry 7, even if that changes nothing.
         const bool is_correction = s.disk.holds(o.entry) && place->configuration != o.configuration;
