@@ -145,6 +145,8 @@ bool FolderWriter::save_without_report(const FailureFolder& folder, const Scenar
                                        const RunResult& result, const std::string& symptom) {
     Json verdict = verdict_json(scenario, result, failure_origin_, folder.path());
     if (!symptom.empty()) verdict["symptom"] = symptom;
+    for (const Finding& finding : result.findings)
+        if (!finding.exit_path.empty()) verdict["exit_path"] = finding.exit_path;
     if (!begin(folder, with_found_with(print(scenario), failure_origin_.raft), json_line(verdict)))
         return false;
     if (!result.standard_error.empty())

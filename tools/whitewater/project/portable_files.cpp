@@ -88,7 +88,7 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
     const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
         Json verdict =
             with_only_fields(json, {"format", "version", "raft", "seed", "options", "raft_flags",
-                                    "raft_options", "raft_defaults", "symptom"});
+                                    "raft_options", "raft_defaults", "symptom", "exit_path"});
         // Keep only the first finding, which is the failure that the folder is about.
         verdict["findings"].push_back(with_only_fields(
             json.at("findings").at(0),

@@ -47,6 +47,7 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         // A finding has a line of the scenario only if a step, such as `expect`, has failed.
         saved.is_of_step = count_in(finding.at("line")) != 0;
         saved.symptom = json.value("symptom", "");
+        saved.exit_path = json.value("exit_path", "");
         saved.raft = json.value("raft", "");
         if (json.contains("raft_source")) saved.source = saved_raft_in(json["raft_source"]);
         saved.test_command = json.value("test_command", "");

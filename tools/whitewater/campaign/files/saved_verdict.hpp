@@ -40,6 +40,7 @@ struct SavedVerdict {
     std::string fingerprint;       // of the run, in hexadecimal digits
     std::string saved_by;          // the version of Whitewater
     std::set<std::string> behind;  // as in FailureOrigin
+    std::string exit_path;         // as in Finding
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {

@@ -40,6 +40,10 @@ constexpr std::uint64_t enough_events = 2'000'000;
 // The ID of a run that differs from the one in which a test's property has failed.
 constexpr const char* undecided_property = "property.undecided";
 
+std::string name_with_exit(const std::string& id, const std::string& exit_path) {
+    return exit_path.empty() ? id : fmt::format("{} through {}", id, exit_path);
+}
+
 class Replay {
   public:
     Replay(const FailureFile& found, const FailureFile& shrunk, RunCommandOptions options,
@@ -102,7 +106,7 @@ class Replay {
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
-            if (seems_gone && options_.scenarios.size() > 1) try_other_scenarios(shown, result);
+            if (seems_gone && !failure_.saved.id.empty()) try_other_scenarios(shown, result);
             if (!has_saved_failure(result) && forget_undeclared()) {
                 result = result_in_new_process(shown, options_);
                 if (shrunk_result) shrunk_result = result_in_new_process(shrunk, options_);
@@ -149,8 +153,14 @@ class Replay {
         const auto is_symptom = [&saved](const scenarios::Finding& finding) {
             return saved.symptom.empty() ? saved.is_about(finding) : finding.id == saved.symptom;
         };
-        if (std::any_of(result.findings.begin(), result.findings.end(), is_symptom)) return true;
-        return !result.findings.empty() && saved.is_about(result.findings.front());
+        std::vector<scenarios::Finding> findings = result.findings;
+        // An exit through other functions has the same ID, but is another bug.
+        std::erase_if(findings, [&saved](const scenarios::Finding& finding) {
+            return !saved.exit_path.empty() && !finding.exit_path.empty() &&
+                   finding.exit_path != saved.exit_path;
+        });
+        if (std::any_of(findings.begin(), findings.end(), is_symptom)) return true;
+        return !findings.empty() && saved.is_about(findings.front());
     }
 
     // A server erases its vote, and later crashes. The folder of the vote has the crash as known,
@@ -208,12 +218,12 @@ class Replay {
 
     // Runs the folder's other scenarios, and then the last one with other seeds. If one still has
     // the failure, it replaces `shown` and `result`. A failed step fits only its original run, so
-    // it gets no others.
+    // it gets no others, and neither does a trace or --original.
     void try_other_scenarios(Scenario& shown, RunResult& result) {
         bool has_evidence = gets_far_enough(result);
-        if (failure_.saved.is_of_step) {
+        if (failure_.saved.is_of_step || options_.scenarios.size() == 1) {
             is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
-            if (is_gone_) remark_ = "the failure is gone\n";
+            if (is_gone_) remark_ = "the failure is gone from this run\n";
             return;
         }
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
@@ -277,8 +287,10 @@ class Replay {
         const bool is_another = has_failed && !has_saved_failure(result) &&
                                 result.findings.front().id != undecided_property;
         if (has_failed && is_gone_)
-            print_wrapped(printable_lines(fmt::format("{} is gone; the next failure is {}\n",
-                                                      failure_.saved.id, result.findings[0].id)));
+            print_wrapped(printable_lines(
+                fmt::format("{} is gone; the next failure is {}\n",
+                            name_with_exit(failure_.saved.id, failure_.saved.exit_path),
+                            name_with_exit(result.findings[0].id, result.findings[0].exit_path))));
         else if (is_another && !failure_.saved.id.empty())
             print_out("the saved failure was another one: {}\n", failure_.saved.id);
         if (has_failed && options_.verbose && !options_.explain && !failure_.saved.of_property)
