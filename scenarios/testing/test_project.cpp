@@ -134,8 +134,8 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
     std::set<std::string> earlier_owners;
     for (auto& failed : runner_with(run_options()).judge(scenario, result).failures) {
         failed.is_drawn = is_drawn;
-        owner = kept_failure_for(failed);
-        if (owner == nullptr) owner = causes_->owner_of_later(failed, earlier_owners);
+        owner = causes_->owner_of_later(failed, earlier_owners);
+        if (owner == nullptr) owner = kept_failure_for(failed);
         if (owner == nullptr) return failed.behind;
         earlier_owners.insert(owner->folder);
         result.exemptions.push_back(exemption_for(failed.finding, *owner));

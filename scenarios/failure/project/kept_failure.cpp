@@ -78,6 +78,11 @@ std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& exa
         text ? parse_known_bug(text.value(), file, BugText::own_file) : text.errors();
     if (!bug) return bug.errors();
     FailureCause& described = bug.value().cause;
+    if (!example.symptom.empty() && !has_id_like(described.symptoms, example.symptom))
+        return {{{file},
+                 fmt::format("'IDs:' lacks {}, with which this folder's run begins to fail",
+                             example.symptom),
+                 ""}};
     if (described.rate.total == 0 && example.cause) described.rate = example.cause->rate;
     example.cause = described;
     return {};

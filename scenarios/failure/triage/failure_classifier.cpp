@@ -85,8 +85,9 @@ ClassifiedRun FailureClassifier::without_known(const FinishedRun& run) {
     std::set<std::string> earlier_owners;
     for (FailedRun failed : run.failures) {
         const auto is_of_upgrade = [&] { return only_looks_known(failed); };
-        const KeptFailure* owner = known_.owner_of(failed, run.scenario, is_of_upgrade);
-        if (owner == nullptr) owner = known_.owner_of_later(failed, earlier_owners);
+        // A later failure goes first, or it would count toward a rate that was measured without it.
+        const KeptFailure* owner = known_.owner_of_later(failed, earlier_owners);
+        if (owner == nullptr) owner = known_.owner_of(failed, run.scenario, is_of_upgrade);
         failed.is_kept = owner != nullptr;
         if (failed.is_kept) known_.count_for(*owner, failed, run.number);
         if (failed.is_kept && owner->entry) {

@@ -19,6 +19,8 @@ void KnownCauses::add(const KeptFailure& kept, const KeptExample& example,
                       const RetryResult& rerun) {
     KeptStatus& status = status_of(kept);
     if (rerun.cause || !rerun.has_passed) status.is_gone = false;
+    if (!rerun.cause && example.cause && kept.entry)
+        not_reproduced_.push_back({&kept, *example.cause});
     if (!rerun.cause) return;
     if (!status.failing) status.failing = {example.folder, rerun.finding, *rerun.cause};
     add_cause(kept, *rerun.cause);
@@ -87,6 +89,11 @@ std::string KnownCauses::difference_from_kept(const FailurePattern& pattern) con
         if (has_id_like(example.cause.symptoms, pattern.symptom) &&
             (nearest == nullptr ||
              lacking(pattern, example.cause).size() < lacking(pattern, nearest->cause).size()))
+            nearest = &example;
+    // A person may have given a known bug a need that even its own run lacks.
+    for (const StillFailing& example : not_reproduced_)
+        if (nearest == nullptr && has_id_like(example.cause.symptoms, pattern.symptom) &&
+            !has_cause(pattern, example.cause))
             nearest = &example;
     if (nearest == nullptr) return {};
     const std::string name = std::filesystem::path(nearest->kept->folder).filename();

@@ -72,7 +72,8 @@ class KnownCauses {
     void add_cause(const KeptFailure& kept, const FailureCause& cause);
 
     std::vector<KeptStatus> statuses_;
-    std::vector<StillFailing> still_failing_;  // the most specific cause first
+    std::vector<StillFailing> still_failing_;   // the most specific cause first
+    std::vector<StillFailing> not_reproduced_;  // only for difference_from_kept()
     std::uint64_t random_runs_ = 0;
 };
 

@@ -77,7 +77,9 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
     if (!options_.names_upstream_bugs) return digest;
     const std::vector<std::string> notes =
         notes_on_upstream_bugs(summary_.plan().raft_name, possibly_known_failures());
-    digest.notes.insert(digest.notes.end(), notes.begin(), notes.end());
+    // With a base, all pre-existing failures share one line, so that a pull request stays short.
+    std::vector<std::string>& lines = options_.simulation.base ? digest.reminders : digest.notes;
+    lines.insert(lines.end(), notes.begin(), notes.end());
     if (!notes.empty() && !options_.simulation.base)
         digest.reminders.emplace_back("to accept known bugs, read 'whitewater explain known-bugs'");
     return digest;

@@ -35,6 +35,12 @@ std::string indented(const std::vector<std::string>& lines) {
     return text;
 }
 
+std::size_t headings_in(const std::vector<ListedFailure>& causes) {
+    std::vector<ListedFailure> printed = once_for_each_run(causes);
+    std::erase_if(printed, [](const ListedFailure& failure) { return !failure.fails(); });
+    return printed.size();
+}
+
 std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
 }
@@ -144,7 +150,8 @@ std::string Summary::figures() const {
     std::set<std::string> ids;
     for (const auto& [scenario_and_id, problem] : failed_)
         if (problem.runs > problem.later_runs) ids.insert(scenario_and_id.second);
-    const std::size_t ways = ids.size();
+    // Once the runs are grouped by cause, each heading is one way.
+    const std::size_t ways = causes_ ? headings_in(*causes_) : ids.size();
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
                        ways > 1 ? fmt::format(" in {} ways", ways) : "",
