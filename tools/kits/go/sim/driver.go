@@ -154,8 +154,8 @@ func (d *driver) runAndLeave() {
 }
 
 // ReportLeadership tells the checks if the server has just been elected. They otherwise see the
-// status only when a goroutine blocks, so call it before returning an error that makes a leader step
-// down. If its first append fails, n1 may win term 3 and lose it without blocking in between.
+// status only when a goroutine blocks, so call it before returning an error that makes a leader
+// step down. If its first append fails, n1 may win term 3 and lose it without blocking in between.
 func (n *Node) ReportLeadership() {
 	if n.server == nil || n.status.Role == ww.Leader || n.readStatus().Role != ww.Leader {
 		return
