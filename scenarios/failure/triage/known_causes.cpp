@@ -66,6 +66,9 @@ const KeptFailure* KnownCauses::owner_of(const FailedRun& failed, const std::str
 
 const KeptFailure* KnownCauses::owner_of_later(const FailedRun& failed,
                                                const std::set<std::string>& earlier) const {
+    // A failure that was kept as fixed must fail the test, even behind a known one.
+    for (const StillFailing& example : still_failing_)
+        if (!example.kept->entry && has_cause(failed.pattern, example.cause)) return nullptr;
     for (const StillFailing& example : still_failing_)
         if (earlier.contains(example.kept->folder) && may_come_later(failed.pattern, example.cause))
             return example.kept;

@@ -4,6 +4,10 @@
 #include <stdlib.h>
 #include <whitewater.h>
 
+#ifndef ENDING
+#define ENDING abort()
+#endif
+
 typedef struct {
     ww_harness* harness;
     uint64_t term, last;
