@@ -21,7 +21,7 @@ using scenarios::KeptExample;
 
 namespace {
 
-constexpr Duration time_to_shrink = seconds(30);
+constexpr std::chrono::seconds time_to_shrink{30};
 
 struct ShrunkExample {
     std::string scenario;
@@ -54,17 +54,19 @@ Result<ShrunkExample> shrink_briefly(const std::string& folder, const FailureCau
     if (original.findings.empty() || !cause.symptoms.contains(symptom_in(original)))
         return about(folder, "it doesn't fail like this with the project's Raft");
 
-    print_err("shrinking {} for up to {}; --no-shrink skips that\n", folder,
-              to_text(time_to_shrink));
+    print_err("shrinking {} for up to {}s; --no-shrink skips that\n", folder,
+              time_to_shrink.count());
     const Stopwatch watch;
     SimulationOptions hurried = options;
-    hurried.is_interrupted = [&] { return is_interrupted() || watch.elapsed() >= time_to_shrink; };
+    hurried.is_interrupted = [&] {
+        return is_interrupted() || watch.elapsed() >= seconds(time_to_shrink.count());
+    };
     ProgressLine progress;
     WorkerFolderWriter writer(hurried, progress);
-    const auto shrunk = shrink_alone({scenario.value(), hurried, folder}, progress,
-                                     [&](scenarios::Shrinker::Guard guard) {
-                                         return writer.shrink(scenario.value(), std::move(guard));
-                                     });
+    const auto shrunk = shrink_alone(
+        {scenario.value(), hurried, folder}, progress, [&](scenarios::Shrinker::Guard guard) {
+            return writer.shrink(scenario.value(), std::move(guard), time_to_shrink);
+        });
     progress.clear();
     const bool is_unfinished =
         hurried.is_interrupted() || (shrunk && shrunk->cutoff != scenarios::Cutoff::none);

@@ -26,13 +26,12 @@ using scenarios::Shrunk;
 
 namespace {
 
-constexpr std::chrono::minutes time_of_a_stage{3};
-
 // Returns the limits for each of three stages: shrinking a failure, searching for its harm, and
 // shrinking that. The runs and events take about 15 seconds on two cores. Only a much slower Raft
 // reaches the limit of time.
-WorkLimits limits_for(const SimulationOptions& options) {
-    WorkLimits limits{.runs = 50'000, .events = 200'000'000, .hangs = 6, .time = time_of_a_stage};
+WorkLimits limits_for(const SimulationOptions& options,
+                      std::chrono::seconds time = time_of_a_stage) {
+    WorkLimits limits{.runs = 50'000, .events = 200'000'000, .hangs = 6, .time = time};
     if (options.guest != nullptr && options.guest->is_program()) {
         limits.runs = 10'000;
         limits.events = 10'000'000;
@@ -41,13 +40,14 @@ WorkLimits limits_for(const SimulationOptions& options) {
 }
 
 // Returns a function that shows `stage` with the time that it has used. A log has no live line, so
-// it gets a new one from time to time. Both arguments must outlive the function.
-std::function<void()> stage_reporter(const std::string& stage, ProgressLine& progress) {
+// it gets a new one from time to time. `stage` and `progress` must outlive the function.
+std::function<void()> stage_reporter(const std::string& stage, ProgressLine& progress,
+                                     std::chrono::seconds time = time_of_a_stage) {
     static constexpr Duration interval = seconds(20);
-    return [&stage, &progress, watch = Stopwatch(), next = interval]() mutable {
+    return [&stage, &progress, time, watch = Stopwatch(), next = interval]() mutable {
         const Duration used = watch.elapsed();
-        const std::string text = fmt::format("{} ({}s of at most {}s)", stage, used.us / 1'000'000,
-                                             std::chrono::seconds(time_of_a_stage).count());
+        const std::string text =
+            fmt::format("{} ({}s of at most {}s)", stage, used.us / 1'000'000, time.count());
         progress.show(text);
         if (used < next) return;
         next = used + interval;
@@ -86,9 +86,11 @@ WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, Progres
     : FolderWriter(finder_of(options)), options_(options), progress_(progress) {}
 
 std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
-                                                 scenarios::Shrinker::Guard guard) {
+                                                 scenarios::Shrinker::Guard guard,
+                                                 std::chrono::seconds time) {
     std::string line = "shrinking";
-    PoolExecutor executor(options_, stage_reporter(line, progress_), limits_for(options_));
+    PoolExecutor executor(options_, stage_reporter(line, progress_, time),
+                          limits_for(options_, time));
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
@@ -118,7 +120,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     print_err(
         "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
         "  Ctrl-C stops here; 'test' and 'explore' skip both steps with --no-shrink\n",
-        time_of_a_stage.count());
+        std::chrono::duration_cast<std::chrono::minutes>(time_of_a_stage).count());
     std::string stage = "searching for harm";
     PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_), limits_for(options_));
     scenarios::HarmSearchResult answer = search_harm(question, searcher);

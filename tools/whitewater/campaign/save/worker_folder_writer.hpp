@@ -2,12 +2,16 @@
 // processes, so a Raft that crashes doesn't end Whitewater.
 #pragma once
 
+#include <chrono>
+
 #include "scenarios/failure/folder_writer.hpp"
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
 #include "tools/whitewater/campaign/save/first_difference.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {
+
+inline constexpr std::chrono::seconds time_of_a_stage = std::chrono::minutes(3);
 
 class WorkerFolderWriter final : public scenarios::FolderWriter {
   public:
@@ -17,7 +21,8 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Shrinks the failure within limits of runs and time. Returns nullopt if the scenario doesn't
     // fail again.
     std::optional<scenarios::Shrunk> shrink(const scenarios::Scenario& scenario,
-                                            scenarios::Shrinker::Guard guard);
+                                            scenarios::Shrinker::Guard guard,
+                                            std::chrono::seconds time = time_of_a_stage);
     // Keeps the result of an interrupted shrink() under a name of its own, so that it can't pass
     // for a finished one with --resume.
     void add_unfinished(const FailureFolder& folder, const scenarios::Shrunk& shrunk);
