@@ -15,6 +15,10 @@ bool has_id_like(const std::set<std::string>& patterns, const std::string& id) {
     });
 }
 
+bool lists_id(const FailureCause& cause, const std::string& id) {
+    return has_id_like(cause.symptoms, id) || has_id_like(cause.later, id);
+}
+
 Ingredients alternatives_in(std::string_view need) {
     constexpr std::string_view separator = " or ";
     Ingredients alternatives;
@@ -46,9 +50,7 @@ bool has_cause(const FailurePattern& run, const FailureCause& cause) {
 // Say the cause's runs went on to a missing quorum, but never to a lost write. A quorum that now
 // loses one may be the work of another bug. But once a write is lost, almost any check may fail.
 bool may_come_later(const FailurePattern& failure, const FailureCause& cause) {
-    const auto is_listed = [&cause](const std::string& id) {
-        return has_id_like(cause.later, id) || has_id_like(cause.symptoms, id);
-    };
+    const auto is_listed = [&cause](const std::string& id) { return lists_id(cause, id); };
     return has_id_like(cause.later, id_without_hash(failure.symptom)) &&
            (!is_broken_rule(failure.symptom) ||
             std::all_of(failure.later.begin(), failure.later.end(), is_listed));

@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <charconv>
 #include <map>
+#include <optional>
 #include <vector>
 
+#include "scenarios/failure/project/project.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
@@ -41,7 +43,7 @@ class BugParser {
 
     Result<KnownBug> parse(std::string_view text) {
         read_fields(text);
-        if (errors_.empty() && !fields_.contains("IDs"))
+        if (!first_error_ && !fields_.contains("IDs"))
             return Diagnostic{
                 {file_},
                 fmt::format("a known bug needs a line such as '{}IDs: recovery.no_leader'",
@@ -54,8 +56,8 @@ class BugParser {
                            issue.starts_with("https://") ? issue : file_,
                            {ids_in(fields_["IDs"]), needs_in(fields_["Needs"]),
                             rate_in(fields_["Rate"]), ids_in(fields_["Later"])}};
-        if (errors_.empty()) return bug;
-        return errors_.front();
+        if (first_error_) return *first_error_;
+        return bug;
     }
 
   private:
@@ -66,8 +68,9 @@ class BugParser {
     };
 
     void refuse(const Field& field, std::string message) {
-        if (errors_.empty())
-            errors_.push_back({{file_, field.line}, std::move(message), std::string(field.source)});
+        if (first_error_) return;
+        first_error_ =
+            Diagnostic{{file_, field.line}, std::move(message), std::string(field.source)};
     }
 
     // A scenario's comment may go on with prose after an empty line. In a file of its own, a line
@@ -156,16 +159,14 @@ class BugParser {
     const std::string& file_;
     BugText form_;
     std::map<std::string, Field> fields_;
-    std::vector<Diagnostic> errors_;
+    std::optional<Diagnostic> first_error_;
 };
 
 }  // namespace
 
 Result<KnownBug> parse_known_bug(std::string_view text, const std::string& file, BugText form) {
-    if (text.find('\0') != std::string_view::npos)
-        return Diagnostic{{file, 1}, "this file is UTF-16 or binary; save it as UTF-8", ""};
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    return BugParser(file, form).parse(text);
+    const Result<std::string_view> plain = plain_text_in(text, file);
+    return plain ? BugParser(file, form).parse(plain.value()) : plain.errors();
 }
 
 std::string known_bug_text(const FailureCause& cause) {

@@ -81,7 +81,7 @@ bool BugList::excuses(const FailedRun& failed, const std::function<bool()>& is_o
         return true;
     }
     Bugs bugs = fitting(failed.pattern);
-    if (failed.is_drawn ? !fits(failed.pattern) : bugs.empty()) return false;
+    if (bugs.empty() || (failed.is_drawn && too_frequent(bugs) != nullptr)) return false;
     if (is_of_upgrade())
         std::erase_if(bugs,
                       [](const KnownBug* bug) { return !bug->cause.needs.contains("upgrade"); });

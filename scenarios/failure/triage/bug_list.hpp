@@ -32,6 +32,8 @@ class BugList {
   public:
     explicit BugList(std::vector<KnownBug> bugs = {}) : bugs_(std::move(bugs)) {}
 
+    bool is_empty() const { return bugs_.empty(); }
+
     // Counts a run of the search, whether it has failed or not, and the bugs that fit its failures.
     void count_random_run(const std::vector<FailedRun>& failures);
     // Returns true if a bug fits a failure of a random run, and none that fits is too frequent.

@@ -74,7 +74,7 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
     if (amend) amend(causes, entries);
     summary_.list_causes(std::move(entries));
     Digest digest = summary_.digest();
-    if (!options_.names_upstream_bugs) return digest;
+    if (!classifier_.listed_bugs().is_empty()) return digest;  // the project's list names them
     const std::vector<std::string> notes =
         notes_on_upstream_bugs(summary_.plan().raft_name, possibly_known_failures());
     // With a base, all pre-existing failures share one line, so that a pull request stays short.

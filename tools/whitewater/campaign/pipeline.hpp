@@ -26,7 +26,6 @@ struct PipelineOptions {
     // For `test`. The log doesn't say whether a failure is new, so Plan::ends_at_failure can't stop
     // it.
     bool fails_fast = false;
-    bool names_upstream_bugs = true;  // false if the project has its own list of them
 };
 
 class Pipeline final : scenarios::FailureClassifier::Receiver {

@@ -66,8 +66,7 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
                  .simulation = plan.options,
                  .show_comparison =
                      [this](double done) { show_progress(done, "comparing with the base"); },
-                 .fails_fast = plan.fails_fast,
-                 .names_upstream_bugs = plan.known_bugs.empty()}) {
+                 .fails_fast = plan.fails_fast}) {
     pipeline_.classifier().listed_bugs() = scenarios::BugList(plan.known_bugs);
 }
 

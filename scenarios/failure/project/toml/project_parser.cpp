@@ -228,10 +228,8 @@ class ProjectParser {
 }  // namespace
 
 Result<Project> parse_project(std::string_view text, const std::string& file) {
-    if (text.find('\0') != std::string_view::npos)
-        return Diagnostic{{file, 1}, "this file is UTF-16 or binary; save it as UTF-8", ""};
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    return ProjectParser(text, file).parse();
+    const Result<std::string_view> plain = plain_text_in(text, file);
+    return plain ? ProjectParser(plain.value(), file).parse() : plain.errors();
 }
 
 }  // namespace whitewater::scenarios

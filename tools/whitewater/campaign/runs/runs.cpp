@@ -225,13 +225,15 @@ WorkerTask Runs::task() const {
     return [this](const Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario(run);
-        ScenarioAnswer latest;
+        ScenarioAnswer latest_failed;
         const auto attempt_with = [&](const scenarios::RunOptions& options) {
-            if (would_show_no_more(latest.result, options.known))
-                ignore_known(latest.result, options.known);
-            else
-                latest = attempt(drawn, options, {0, run.seed, assignment.should_stop});
-            return latest;
+            if (would_show_no_more(latest_failed.result, options.known)) {
+                ignore_known(latest_failed.result, options.known);
+                return latest_failed;
+            }
+            ScenarioAnswer answer = attempt(drawn, options, {0, run.seed, assignment.should_stop});
+            if (!answer.result.findings.empty()) latest_failed = answer;
+            return answer;
         };
         return to_bytes(run_and_separate_failures(attempt_with, run_options(options_), reach));
     };

@@ -99,10 +99,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
     for (const scenarios::KnownBug& bug : known.value()) {
-        const auto is_listed = [&bug](const std::string& id) {
-            return scenarios::has_id_like(bug.cause.symptoms, id) ||
-                   scenarios::has_id_like(bug.cause.later, id);
-        };
+        const auto is_listed = [&bug](const std::string& id) { return lists_id(bug.cause, id); };
         if (!is_listed(failure.finding.id) || !agrees_with_needs(ingredients, bug.cause)) continue;
         const auto in_common =
             std::count_if(failure.other_ids.begin(), failure.other_ids.end(), is_listed);
