@@ -22,7 +22,7 @@ export function diagramLegend(run: Run, spotlight: { isEmpty: boolean }): HTMLEl
   return [
     ...spotlight.isEmpty ? [] : items('decisive', 'explanation'),
     item('fault'), item('compressed', 'time compressed'), ...items('stretched', 'leader'),
-    ...messageItems(run), item('lost'),
+    ...messageItems(run), ...items('lost', 'commit'), item('disk', 'sync'), item('truncation'),
   ];
 }
 
