@@ -129,7 +129,8 @@ export class Faults {
 }
 
 // Returns true if the fault was active or happened between two events.
-export function isBetween({ on, off, lasts }: Fault, first: Seq, last: Seq): boolean {
+export function isBetween(
+  { on, off, lasts }: Pick<Fault, 'on' | 'off' | 'lasts'>, first: Seq, last: Seq): boolean {
   return on <= last && (off === 0 ? lasts || on >= first : off >= first);
 }
 
