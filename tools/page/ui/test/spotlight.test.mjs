@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
+import { engine } from './engine.mjs';
 import {
   browser, drawnText, isInView, open, out, overprints, pageAround, pageOfRun, pageOfText, reportOf,
   settled, whitewater,
@@ -140,7 +141,7 @@ test('a slow state machine is named only while an entry waits for it, and not fo
 
 test('a crash is named only until the server has committed something in a later term', async () => {
   const restart = 'c1 put x 1 via n1 -> ok\nwait 200ms\ncrash n3\nrestart n3\nwait 200ms\n';
-  assertShown(await textsAround('deliver', 'restarted', restart), /\(line 6\): brings down n3$/);
+  assertShown(await textsAround('deliver', 'restarted', restart), /\(line 6\): brings down n3, which is still in the same term/);
   assertShown(await textsAround('deliver', 'went_on', `${restart}elect n2\nc1 put x 2 via n2 -> ok\nwait 200ms\n`),
     /^No fault is linked/);
 });
@@ -149,6 +150,145 @@ test('a pause is named only right after it', async () => {
   const steps = (time) => `pause n3\nwait 60ms\nresume n3\nwait ${time}\n`;
   assertShown(await textsAround('deliver', 'woken', steps('1us')), /\(line 4\): pauses n3$/);
   assertShown(await textsAround('deliver', 'awake', steps('500ms')), /^No fault is linked/);
+});
+
+const parts = await engine(['investigate/spotlight', 'investigate/spotlight_labels']);
+
+// Returns the labels if the explanation lists only the events that `choose` returns. The last one is
+// decisive. `choose` gets a function that finds a node's last event of a kind, and with a label.
+async function labelsOf(steps, choose, settings = 'nodes 3') {
+  const [scenario, trace] = ['scenario', 'trace'].map((type) => join(out, `links.${type}`));
+  writeFileSync(scenario, `${settings}\nclients 2\nliveness off\nelect n1\n${steps}\n`);
+  const { status, stderr } = spawnSync(whitewater, ['run', scenario, '--trace', trace], { encoding: 'utf8' });
+  assert.notEqual(status, 2, stderr);
+  const run = new parts.Run(await parts.readTrace(new Uint8Array(readFileSync(trace))));
+  const last = (node, kind, label) =>
+    run.kinds.byNode(kind)(node).findLast((seq) => !label || run.label(seq) === label);
+  const evidence = [choose(last, run)].flat();
+  assert.ok(evidence.every(Boolean), `no such event in ${steps}`);
+  const report = { exit: 1, findings: [], cause: evidence.at(-1), opening: { evidence, gist: '' } };
+  const model = { run, report, spotlight: new parts.Spotlight(run, report, report.cause), verdictEvent: report.cause };
+  return {
+    links: model.spotlight.faults.map((link) => parts.faultLabel(model, link).lines[0]).join('\n'),
+    events: parts.eventLabels(model, 'full').flatMap(({ lines }) => lines).join('\n'),
+  };
+}
+
+const linksOf = async (...given) => (await labelsOf(...given)).links;
+const lastElection = (_, run) => run.kinds.of('role').findLast((seq) => run.isElection(seq));
+
+test('an election is linked to what began it, unless it is the first', async () => {
+  const cases = [
+    ['elect n2', /^elect n2 \(line 6\): n2 campaigns for term 2$/],
+    ['transfer leadership to n2', /^request: transfer leadership to n2.* \(line 6\): n2 campaigns for term 2$/],
+    ['crash n1', /^crash n1.*: brings down the leader n1, so n\d campaigns for term \d$/],
+    ['pause n1', /^pause n1.*: pauses the leader n1, so n\d campaigns/],
+    ['isolate n1', /^isolate n1.*: drops n1’s append entries, so n\d campaigns/],
+    ['clock n1 freezes', /^clock n1 freezes.*: silences the leader n1, so n\d campaigns/],
+    ['hold timeout_now from n1 to n2 for 80ms\ntransfer leadership to n2', /^hold .*: delays n1’s timeout now, at which n2 .*\nrequest: transfer/],
+    ['clock n2 +1s', /^clock n2 \+1s.*: fires the timer, so n2 campaigns/, 'nodes 3\nraft pre-vote off check-quorum off'],
+    ['clock n3 +1ms\nclock n2 +1ms\ncrash n3\nrestart n3\nwait 1s\nelect n2', /^elect n2[^\n]*$/],
+    ['clock n2 +1ms', /^$/],
+  ];
+  for (const [steps, expected, settings] of cases)
+    assert.match(await linksOf(`wait 200ms\n${steps}\nwait 2s`, lastElection, settings), expected);
+});
+
+test('an election is no link once its leader has committed an entry of its term', async () => {
+  const steps = 'elect n2\nwait 100ms\nc1 put x 1 via n2 -> ok';
+  assert.match(await linksOf(steps, (last) => last(3, 'vote')), /^elect n2/);
+  assert.match(await linksOf(steps, (last) => last(2, 'append', 'noop')), /^elect n2/);
+  assert.equal(await linksOf(steps, (last) => last(2, 'append', 'command')), '');
+});
+
+test('the fault behind a stale entry comes first, until that entry has been replaced', async () => {
+  const steps = 'wait 100ms\nisolate n1\nc1 put x 1 via n1\nwait 20ms\nelect n2\nc2 put x 2 via n2 -> ok\nheal\nwait 1s';
+  assert.match(await linksOf(steps, (last) => last(1, 'truncate')), /^isolate n1.*; n1 keeps a stale entry 2 \(term 1\)/);
+  assert.equal(await linksOf(steps, (last) => last(1, 'deliver')), '');
+});
+
+test('a request is linked to its configuration, and to a quorum only during the change', async () => {
+  const steps = 'remove n3\nwait 200ms\nc1 put x 1 via n1 -> ok';
+  const { events, links } = await labelsOf(steps, (last) => last(2, 'append', 'configuration'));
+  assert.match(links, /^request: remove n3.* \(line 5\): n1 appends a .*configuration as entry \d$/);
+  assert.match(events, /a membership change/);
+  const joint = 'members n1 n2 n4\nwait 500ms\nc1 put x 1 via n1 -> ok';
+  const jointCommit = (_, run) => run.kinds.byNode('commit')(1).find((seq) => run.configurations.of(1, seq).isJoint);
+  assert.match(await linksOf(joint, jointCommit, 'nodes 3\nspares 1'), /^request: members n1 n2 n4.*a joint configuration/);
+  assert.equal(await linksOf(joint, (last) => last(1, 'commit'), 'nodes 3\nspares 1'), '');
+});
+
+test('a snapshot is linked to why it is needed, and to a delay only after that', async () => {
+  const settings = 'nodes 3\nspares 1\nraft snapshot-every 2 keep 0';
+  const writes = [1, 2, 3, 4].map((value) => `c1 put x ${value} via n1 -> ok`).join('\n');
+  const snapshotAt = (node) => (last) => last(node, 'deliver', 'install_snapshot');
+  const lagging = `cut n1 -> n3\n${writes}\nheal\nhold install_snapshot from n1 to n3 for 90ms\nwait 1s`;
+  const firstSnapshot = (_, run) => run.kinds.of('deliver').find((seq) => run.label(seq) === 'install_snapshot');
+  assert.match(await linksOf(lagging, firstSnapshot, settings), /^cut n1 -> n3.*n3 lacks entry \d\nhold /);
+  assert.equal(await linksOf(lagging, (last) => last(3, 'deliver'), settings), '');
+  assert.match(await linksOf(`${writes}\nadd n4 as learner\nwait 1s`, snapshotAt(4), settings), /^request: add n4 as learner/);
+});
+
+test('a read is linked to the faults that keep a quorum from its leader, and to no others', async () => {
+  const read = (last) => last(1, 'read_served');
+  const steps = (servers) =>
+    `c1 put x 1 via n1 -> ok\nwait 300ms\nhold append_entries from n1 to ${servers}\nc1 get x via n1\nwait 50ms`;
+  const settings = 'nodes 3\nlearners 2\nmutation learner_in_read_quorum';
+  assert.match(await linksOf(steps('n2 n3'), read, settings), /^hold .*; n1 hears no quorum$/);
+  assert.equal(await linksOf(steps('n3'), read), '');
+});
+
+test('a lost TimeoutNow is linked to a later request, but not to a heartbeat', async () => {
+  const steps = 'drop timeout_now from n1 to n2\ntransfer leadership to n2 for 1ms\nwait 20ms\nc1 put x 1 via n1\nwait 1s';
+  assert.match(await linksOf(steps, (last) => last(1, 'deliver', 'request')), /^drop timeout_now.*so n2 doesn’t take over$/);
+  assert.equal(await linksOf(steps, (last) => last(1, 'deliver', 'append_entries_reply')), '');
+});
+
+test('a leader’s message to a follower is linked to what that follower lacks', async () => {
+  const steps = 'wait 100ms\ndrop append_entries from n1 to n3\nc1 put x 1 via n1 -> ok\nwait 100ms';
+  const sendTo = (follower) => (_, run) => run.kinds.byNode('send')(1).findLast((seq) => run.trace.events.peer[seq] === follower);
+  assert.match(await linksOf(steps, sendTo(3)), /^drop .*; n3 lacks entry 2$/);
+  assert.equal(await linksOf(steps, sendTo(2)), '');
+});
+
+test('a slow state machine is linked to the acknowledgment that commits an entry', async () => {
+  const steps = 'apply n1 slow by 300ms\nc1 put x 1 via n1\nwait 50ms\nc2 put x 2 via n1\nwait 200ms';
+  assert.match(await linksOf(steps, (last, run) => run.trace.events.cause[last(1, 'commit')]), /^apply n1 slow/);
+  assert.doesNotMatch(await linksOf(steps, (last) => last(1, 'deliver', 'append_entries_reply')), /apply n1/);
+});
+
+test('if only answers are listed, the server that missed an acknowledged write is named', async () => {
+  const answers = (_, run) => [...run.kinds.of('result')];
+  const steps = (server) => `partition n1 | n2 n3\nelect n2\nc1 put x 2 via n2 -> ok\nc2 get x via ${server}\nwait 50ms`;
+  const settings = 'nodes 3\nraft reads local';
+  assert.match((await labelsOf(steps('n1'), answers, settings)).events, /n1 serves get x\nit has applied entry \d\nIt misses a write/);
+  assert.doesNotMatch((await labelsOf(steps('n2'), answers, settings)).events, /serves/);
+});
+
+test('a message is called overtaken only if a later one of its sender has arrived', async () => {
+  const steps = 'wait 100ms\nhold append_entries #1 from n1 to n3 for 200ms\nwait 1s';
+  const slowest = (_, run) => run.kinds.byNode('deliver')(3)
+    .sort((one, other) => run.messages.transitTime(one) - run.messages.transitTime(other)).at(-1);
+  assert.match((await labelsOf(steps, slowest)).events, /overtaken by a later message/);
+  assert.doesNotMatch((await labelsOf(steps, (last) => last(3, 'deliver'))).events, /overtaken/);
+});
+
+test('the decisive label has the gist or the failure’s message, except on a phone', async () => {
+  const trace = join(out, 'gist.trace');
+  spawnSync(whitewater, ['run', join(out, 'missed_write.scenario'), '--trace', trace]);
+  const report = JSON.parse(reportOf(trace));
+  const shown = async (width) => {
+    const { page, close } = await open(chrome, pageAround(readFileSync(trace), 'gist', JSON.stringify(report)), { width });
+    const text = (await textsOf(page)).join(' ');
+    await close();
+    return text;
+  };
+  Object.assign(report.findings[0], { summary: 'panic: out of range' });
+  const wide = await shown(1440);
+  assert.ok(wide.includes(report.opening.gist) && !wide.includes('panic'), wide);
+  assert.ok(!(await shown(390)).includes(report.opening.gist.slice(0, 20)));
+  Object.assign(report.findings[0], { verdict: 'safety', title: '' });
+  assert.match(await shown(1440), /panic: out of range/);
 });
 
 test('the rest is dimmed until the user asks for it, and the address remembers that', async () => {
@@ -193,7 +333,7 @@ test('a passed run has a legend and no dimming, and labels a short operation bes
   const { page, close } = await open(chrome, pageOfText('short_write', steps), { hash: 'axis=real' });
   assertShown(await textsOf(page), /^put x 1 → ok$/);
   assert.ok(await page.locator('#legend').evaluate(isInView));
-  assert.match(await page.textContent('#legend'), /fault.*compressed.*leader.*vote/);
+  assert.match(await page.textContent('#legend'), /fault.*compressed.*leader.*vote.*commit.*sync.*truncation/);
   assert.ok(await page.isHidden('#show-all'));
   assert.ok(await opacityOfReplies(page) > 0.4);
   await close();

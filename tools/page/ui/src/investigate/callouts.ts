@@ -61,18 +61,18 @@ export function drawBox(picture: Picture, label: Label, { x, y, width, height }:
   const { isSolid, lines, number, seq } = label;
   const color = theme[label.tone];
   const middle = y + height / 2;
+  const rowY = (line: number) => y + 2 + ((height - 4) * (line + 0.5)) / (lines.length || 1);
   const indent = number > 0 ? badgeWidth : 0;
   pen.rect(x, y, width, height,
     { fill: isSolid ? color : theme.panel, stroke: color, width: 1.5, radius: 4 });
   if (number > 0) {
-    pen.circle(x + 11, middle, 7.5, { fill: isSolid ? theme.panel : color });
-    pen.text(x + 11, middle, String(number),
+    pen.circle(x + 11, rowY(0), 7.5, { fill: isSolid ? theme.panel : color });
+    pen.text(x + 11, rowY(0), String(number),
       { ...textStyle(picture, 0), color: isSolid ? color : theme.panel, align: 'center' });
   }
   lines.forEach((line, i) => {
     const style = { ...textStyle(picture, i), color: isSolid ? theme.panel : theme.ink };
-    pen.text(x + indent + 5, y + 2 + ((height - 4) * (i + 0.5)) / lines.length, line,
-      { ...style, max: width - indent - 8 });
+    pen.text(x + indent + 5, rowY(i), line, { ...style, max: width - indent - 8 });
   });
   picture.callouts.push({ x, y, width, height });
   hits.push({ seq, x, y: middle, x2: x + width, y2: middle });

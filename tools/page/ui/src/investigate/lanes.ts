@@ -1,7 +1,7 @@
 // Computes the layout of the space-time diagram: the rows of steps and faults, and a lane per node.
 import { isBetween, maxConcurrent } from '../engine/faults.js';
 import type { Model } from './model.js';
-import type { Influence } from './spotlight_messages.js';
+import type { Influence } from './spotlight_influence.js';
 
 export interface Lane {
   address: number;

@@ -4,6 +4,7 @@ import type { Pen } from '../drawing/pen.js';
 import type { Fault } from '../engine/faults.js';
 import { drawIcon } from '../panels/icons.js';
 import { type Picture, point, xOf } from './drawing.js';
+import type { Disturbance } from './spotlight_influence.js';
 
 const most = 600; // with more faults than this, they are only counted
 
@@ -18,7 +19,7 @@ export function drawFaults(picture: Picture): number {
 }
 
 // Returns the left and right end of the visible part of a fault.
-export function extentOf(picture: Picture, { on, off, lasts }: Fault): [number, number] {
+export function extentOf(picture: Picture, { on, off, lasts }: Disturbance): [number, number] {
   const { layout, model } = picture;
   const left = Math.max(layout.left - 4, xOf(picture, on));
   const right = lasts ? Math.min(layout.width, xOf(picture, off || model.run.last)) : left;

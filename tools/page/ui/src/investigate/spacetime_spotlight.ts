@@ -8,13 +8,14 @@ import { type Picture, point, xOf } from './drawing.js';
 import { extentOf } from './spacetime_faults.js';
 import { barOf } from './spacetime_inputs.js';
 import { eventLabels, faultLabel, type Label } from './spotlight_labels.js';
-import type { Influence } from './spotlight_messages.js';
+import type { Influence } from './spotlight_influence.js';
 
 // Reserves room for the labels, so that other text avoids them. Returns a function that draws.
 export function planSpotlight(picture: Picture): () => void {
   const { model, pen, theme, layout, first, last } = picture;
   const { arrivals, operations } = model.spotlight;
-  const labels = eventLabels(model).filter(({ seq }) => seq >= first && seq <= last);
+  const labels = eventLabels(model, layout.width < 600 ? 'brief' : 'full')
+    .filter(({ seq }) => seq >= first && seq <= last);
   const bars = operations.map((operation) => barOf(picture, operation));
   const taken = labels.map(({ seq }) => placeOf(picture, seq))
     .map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
@@ -98,8 +99,8 @@ function drawInfluence(picture: Picture, influence: Influence, y: number): void 
     const target = placeOf(picture, influence.seq, influence.node);
     pen.line(Math.max(left, Math.min(target.x, right)), y + 13, target.x, target.y,
       { stroke: theme.fault, width: 2, dash: [2, 3] });
-    if (influence.fault.lasts) pen.circle(target.x, target.y, 5, { fill: theme.fault });
-    else bolt(pen, target, 11, theme.fault);
+    if (model.run.kindName(influence.seq) === 'crash') bolt(pen, target, 11, theme.fault);
+    else pen.circle(target.x, target.y, 5, { fill: theme.fault });
   }
   const label = faultLabel(model, influence);
   const box = boxFor(picture, label);

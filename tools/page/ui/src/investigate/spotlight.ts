@@ -4,11 +4,10 @@ import type { Fault } from '../engine/faults.js';
 import { isServer } from '../engine/names.js';
 import type { Operation } from '../engine/operations.js';
 import type { Report } from '../engine/report.js';
-import { lastUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import { influencesOn } from './spotlight_faults.js';
-import type { Influence } from './spotlight_messages.js';
+import { type Influence, lastEvent } from './spotlight_influence.js';
 
 export class Spotlight {
   readonly events: Seq[]; // numbered from 1, like the list in the Explain tab
@@ -18,6 +17,7 @@ export class Spotlight {
   readonly server: number; // of the decisive event; 0: the explanation names no cause
   readonly input: Seq; // the delivery that led to the decisive event; 0: none is known
   readonly arrivals: Seq[]; // the delivery or loss of each message
+  readonly staleRead: Seq; // on a server, if only a client's answer is decisive; 0: none is known
   readonly operations: Operation[];
   readonly faults: Influence[];
   readonly anchors: Seq[]; // all events that must be in view, in order
@@ -40,12 +40,13 @@ export class Spotlight {
       entries.map(({ index, term }) => run.logs.operationIn(index, term, verdictEvent));
     this.operations = distinct([...[...events, verdictEvent].map((seq) => op[seq]), ...writes])
       .flatMap((id) => run.operations.of(id) ?? []);
+    this.staleRead = run.kindName(this.decisive) === 'result' ? this.findStaleRead() : 0;
     this.faults = influencesOn(run, this);
     this.anchors = distinct([
-      ...events,
+      ...events, this.staleRead,
       ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
       ...this.operations.map(({ invoke }) => invoke),
-      ...this.faults.map(({ fault, seq }) => seq || fault.on),
+      ...this.faults.flatMap(({ fault, seq }) => [seq, fault.lasts && seq > 0 ? 0 : fault.on]),
     ]);
   }
 
@@ -55,6 +56,18 @@ export class Spotlight {
 
   overlaps(first: Seq, last: Seq): boolean {
     return !this.isEmpty && this.anchors[0] <= last && this.anchors.at(-1)! >= first;
+  }
+
+  // Returns the event at which a server answered a listed read without a listed write that had been
+  // acknowledged before the read began, or 0.
+  private findStaleRead(): Seq {
+    const { run } = this;
+    const { a: index, op } = run.trace.events;
+    const results = this.events.filter((seq) => run.kindName(seq) === 'result');
+    const misses = (read: Seq) => results.some((write) => run.label(write) === 'ok' &&
+      index[write] > index[read] && write < (run.operations.of(op[read])?.invoke ?? 0));
+    return results.flatMap((result) => run.kinds.of('read_served')
+      .findLast((seq) => seq < result && op[seq] === op[result]) ?? []).find(misses) ?? 0;
   }
 
   // Returns true if a listed event follows the arrival at the same instant, and so shows its place.
@@ -79,7 +92,7 @@ export class Spotlight {
     for (let event = seq; node[event] === node[seq]; event = cause[event]) {
       const kind = this.run.kindName(event);
       if (kind === 'deliver')
-        return lastUpTo(this.run.kinds.byNode('deliver')(node[seq]), seq) === event ? event : 0;
+        return lastEvent(this.run, [node[seq], seq], kind) === event ? event : 0;
       if (kind === 'timer_fired' || kind === 'boot') break;
     }
     return 0;

@@ -1,13 +1,13 @@
-// Words the labels of the spotlight. They are short, because the Explain tab has the sentences.
+// Words the labels of the spotlight. Only the decisive one has a whole sentence.
 import { nameOf } from '../engine/names.js';
 import type { Run } from '../engine/run.js';
 import { formatDuration } from '../engine/time_format.js';
 import type { Seq } from '../engine/trace.js';
 import { failureTitle } from '../engine/verdict.js';
-import { eventText, messageText, operationText, outcomeText } from '../engine/words.js';
+import { eventText, lossText, messageText, operationText, outcomeText } from '../engine/words.js';
 import { headingOf } from '../panels/explanation.js';
 import type { Model } from './model.js';
-import type { Influence } from './spotlight_messages.js';
+import { type Influence, lastEvent } from './spotlight_influence.js';
 
 export interface Label {
   seq: Seq;
@@ -17,43 +17,70 @@ export interface Label {
   isSolid: boolean;
 }
 
-// Returns the labels of the events on the lanes, the decisive one first.
-export function eventLabels({ run, report, spotlight, verdictEvent }: Model): Label[] {
-  const { arrivals, decisive, events, operations, server } = spotlight;
+const oneLine = /\S.{0,57}(?=\s|$)|\S{58}/g;
+const mostWrappedLines = 4;
+
+// Returns the labels of the events on the lanes, the decisive one first. Brief labels leave out the
+// details, which would cover the lanes of a small screen.
+export function eventLabels(
+  { run, report, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): Label[] {
+  const { arrivals, decisive, events, operations, server, staleRead } = spotlight;
   const { op, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
     : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
   const unlisted = [
+    staleRead,
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
     ...arrivals.filter((end) => end <= spotlight.end && remarksOn(run, end).length > 0),
     // A client's request already has the label of its operation.
     op[spotlight.input] === 0 ? spotlight.input : 0,
   ];
-  const lacksFault = spotlight.faults.length === 0 && run.faults.between(1, decisive).length > 0;
-  const seqs = [...new Set([decisive, ...events, ...unlisted])];
-  return seqs.filter((seq) => seq > 0 && !run.faults.at(seq)).map((seq) => ({
-    seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
-    tone: seq === decisive || seq === harm ? 'bad' : 'accent',
-    lines: [
-      shortText(run, seq), contentsOf(run, seq), remarksOn(run, seq).join(', '),
-      seq === decisive && server !== 0 ? headingOf(report.opening!) : '',
-      seq === harm ? failureTitle(report) : '',
+  const lacksFault = spotlight.faults.length === 0 && run.kindName(decisive) !== 'requested' &&
+    run.faults.between(1, decisive).length > 0;
+  const hasRow = (seq: Seq) => spotlight.faults.some(({ fault }) => fault.on === seq);
+  // "A server failed" says too little, so a failure without a title of its own gets its message.
+  const [finding] = report.findings;
+  const isFailure = finding?.verdict === 'safety' && !finding.title;
+  const harmText = isFailure ? finding.summary : failureTitle(report);
+  const gist = server === 0 ? [] : wrapped(report.opening!.gist);
+  const linesOf = (seq: Seq) => {
+    const title = wrapped(shortText(run, seq), 1);
+    const heading = seq === decisive && server !== 0 ? headingOf(report.opening!) : '';
+    if (size === 'brief') return [...title, heading];
+    return [
+      ...title, contentsOf(run, seq), remarksOn(run, seq).join(', '), heading,
+      ...seq === decisive && !(isFailure && seq === harm) ? gist : [],
+      ...seq === harm ? wrapped(harmText) : [],
+      seq === staleRead ? 'It misses a write that was already acknowledged' : '',
       seq === decisive && lacksFault ? 'No fault is linked to these events' : '',
-    ].filter(Boolean),
+    ];
+  };
+  const seqs = [...new Set([decisive, ...events, ...unlisted])];
+  return seqs.filter((seq) => seq > 0 && !hasRow(seq)).map((seq) => ({
+    seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
+    tone: [decisive, harm, staleRead].includes(seq) ? 'bad' : 'accent',
+    lines: linesOf(seq).filter(Boolean),
   }));
+}
+
+// Breaks a text into lines between its words, and cuts what doesn't fit.
+function wrapped(text: string, mostLines = mostWrappedLines): string[] {
+  const lines = text.match(oneLine) ?? [];
+  return lines.slice(0, mostLines)
+    .map((line, i) => (i === mostLines - 1 && lines.length > mostLines ? `${line} …` : line));
 }
 
 // Quotes the scenario's line if the fault has one to itself, unlike the faults of `chaos`.
 export function faultLabel({ run, spotlight }: Model, { fault, effect }: Influence): Label {
   const { a: line, cause } = run.trace.events;
   const step = cause[fault.on];
-  const words =
-    run.isStep(step, 'fault') ? `${eventText(run, step)} (line ${line[step]})` : fault.text;
+  const hasLine = run.faults.at(fault.on) && run.isStep(step, 'fault');
+  const words = hasLine ? `${eventText(run, step)} (line ${line[step]})` : fault.text;
   const number = spotlight.events.indexOf(fault.on) + 1;
   return {
     seq: fault.on, number, tone: 'fault',
-    isSolid: number > 0 || fault === spotlight.faults[0].fault,
+    isSolid: fault === spotlight.faults[0].fault,
     lines: [effect ? `${words}: ${effect}` : words],
   };
 }
@@ -64,15 +91,20 @@ function shortText(run: Run, seq: Seq): string {
   const [actor, kind] = [nameOf(node[seq]), run.kindName(seq)];
   if (kind === 'deliver') return `${actor} gets ${messageText(run, msg[seq])}`;
   if (kind === 'send') return `${messageText(run, seq)} leaves for ${nameOf(peer[seq])}`;
+  if (kind === 'drop') return `${messageText(run, msg[seq])} to ${nameOf(peer[msg[seq]])} is lost`;
   if (kind === 'read_served') return `${actor} serves ${operationText(run, op[seq])}`;
   if (operation?.client === node[seq]) return outcomeText(operation);
   return eventText(run, seq);
 }
 
-// Returns what a message between servers says, such as "term 2, accepted, entry 5".
+// Returns what a message between servers says, such as "term 2, accepted, entry 5", or what the
+// text of another event leaves out.
 function contentsOf(run: Run, seq: Seq): string {
   const { a: index, msg, op, term } = run.trace.events;
-  const send = run.kindName(seq) === 'send' ? seq : msg[seq];
+  const kind = run.kindName(seq);
+  if (kind === 'read_served') return `it has applied entry ${index[seq]}`;
+  if (kind === 'append' && run.label(seq) === 'configuration') return 'a membership change';
+  const send = kind === 'send' ? seq : msg[seq];
   if (send === 0 || op[send] !== 0 || term[send] === 0) return '';
   const commit = run.details.number(send, 'commit');
   return [
@@ -81,19 +113,23 @@ function contentsOf(run: Run, seq: Seq): string {
   ].filter(Boolean).join(', ');
 }
 
-// Returns what is unusual about a delivery, or the entry that an acknowledged write became.
+// Returns what is unusual about a message's fate, or the entry that an acknowledged write became.
 function remarksOn(run: Run, seq: Seq): string[] {
-  const { a: index, b: copy, node, op, term } = run.trace.events;
+  const { a: index, b: copy, msg, node, op, peer, term } = run.trace.events;
   const kind = run.kindName(seq);
   if (kind === 'result' && run.label(seq) === 'ok' && index[seq] > 0)
     return [`entry ${index[seq]}`];
+  if (kind === 'drop') return [lossText(run, seq)];
   if (kind !== 'deliver') return [];
   // Messages about an operation use `term` for something else.
   const isOld = op[seq] === 0 && term[seq] > 0 && term[seq] < run.value(node[seq], 'term', seq - 1);
+  const previous = lastEvent(run, [node[seq], seq - 1], kind, (event) => peer[event] === peer[seq]);
+  const isOvertaken = op[seq] === 0 && copy[seq] === 0 && msg[previous] > msg[seq];
   const transitTime = run.messages.transitTime(seq);
   return [
     run.messages.isLate(transitTime) && `late: it took ${formatDuration(transitTime)}`,
     copy[seq] > 0 && 'a duplicate',
+    isOvertaken && 'overtaken by a later message',
     isOld && `from the earlier term ${term[seq]}`,
   ].filter((remark) => remark !== false);
 }

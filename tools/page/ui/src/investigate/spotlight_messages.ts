@@ -1,19 +1,14 @@
 // Finds the faults that acted on a message, and the messages whose absence a server has felt.
 import type { Fault } from '../engine/faults.js';
 import { isServer, nameOf } from '../engine/names.js';
-import { countUpTo, lastUpTo } from '../engine/rows.js';
+import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import { messageText } from '../engine/words.js';
-
-export interface Influence {
-  fault: Fault;
-  seq: Seq; // when it acted on a message or server; 0: unknown
-  node: number; // that server, or the message's sender
-  effect: string; // "delays n2’s vote reply"; '' if unknown
-}
+import { faultBehind, type Influence, lastCrashOf, leadingTo } from './spotlight_influence.js';
 
 const faultsByLoss: Record<string, string[]> = { cut: ['cut', 'partition'], rule: ['drop'] };
+const silencing = ['cut', 'partition', 'drop', 'hold'];
 const mostSendsSearched = 20_000;
 
 // Returns the faults that lost, duplicated, or delayed a message up to `end`, which is its
@@ -26,7 +21,7 @@ export function onMessage(run: Run, send: Seq, end: Seq): Influence[] {
       kinds.includes(kind) && ['any', run.label(send)].includes(messages));
     const certain = faults.filter(isCertain);
     const effect = `${verb} ${messageText(run, send)}`;
-    return (certain.length > 0 ? certain : faults)
+    return (certain.length > 0 ? certain : faults).filter(({ isTrick }) => !isTrick)
       .map((fault) => ({ fault, seq: send, node: node[send], effect }));
   };
   const fate = msg[end] === send ? run.kindName(end) : 'in flight';
@@ -37,7 +32,9 @@ export function onMessage(run: Run, send: Seq, end: Seq): Influence[] {
   }
   const isCopy = fate === 'deliver' && b[end] > 0;
   const duplicates = isCopy ? blame('duplicates', send, ['duplicate']) : [];
-  const transitTime = time[end] - time[send];
+  // A message in flight counts once it is overdue, if it does arrive late or never.
+  const isOverdue = fate === 'in flight' && run.messages.isOverdue(time[end] - time[send]);
+  const transitTime = time[isOverdue ? run.messages.end[send] || run.last : end] - time[send];
   if (!run.messages.isLate(transitTime)) return duplicates;
   // A stream retransmits what a cut link loses, so there a cut delays messages, too.
   const delays = blame('delays', send, ['hold', 'delay', 'slow', 'cut', 'partition'])
@@ -47,22 +44,27 @@ export function onMessage(run: Run, send: Seq, end: Seq): Influence[] {
   return [...duplicates, ...delays, ...pauses];
 }
 
+// Returns the faults that have lost a message, or still delay it at `seq`.
+export function keptAway(run: Run, send: Seq, seq: Seq): Influence[] {
+  const end = Math.min(run.messages.end[send] || seq, seq);
+  const hasArrived = end === run.messages.end[send] && !run.messages.isLost(send);
+  return send === 0 || hasArrived ? [] : onMessage(run, send, end);
+}
+
 // Returns the faults behind the last message that would have told a server something that it
-// doesn't know at its event `seq`. Say n1 sends n2 a snapshot up to entry 5, which a fault holds.
+// doesn't know at the event `seq`. Say n1 sends n2 a snapshot up to entry 5, which a fault holds.
 // Then n2 fails on a heartbeat with commit index 5. That is on time, but the fault matters.
-export function withheldFrom(run: Run, seq: Seq): Influence[] {
+export function withheldFrom(run: Run, server: number, seq: Seq): Influence[] {
   const { node, peer } = run.trace.events;
   const sends = run.kinds.of('send');
   const count = countUpTo(sends, seq);
   for (const send of sends.slice(Math.max(0, count - mostSendsSearched), count).reverse()) {
-    if (peer[send] !== node[seq] || !isServer(node[send])) continue;
-    const end = Math.min(run.messages.end[send] || seq, seq);
-    const hasArrived = end === run.messages.end[send] && !run.messages.isLost(send);
+    if (peer[send] !== server || !isServer(node[send])) continue;
+    const end = run.messages.end[send];
+    const hasArrived = end > 0 && end <= seq && !run.messages.isLost(send);
     const news = hasArrived ? '' : newsIn(run, send, seq - 1);
-    const found = news ? onMessage(run, send, end) : [];
-    if (found.length === 0) continue;
-    const lack = `; ${nameOf(node[seq])} lacks ${news}`;
-    return found.map((one) => ({ ...one, effect: one.effect + lack }));
+    const found = news ? keptAway(run, send, seq) : [];
+    if (found.length > 0) return leadingTo(found, `; ${nameOf(server)} lacks ${news}`);
   }
   return [];
 }
@@ -85,19 +87,13 @@ function newsIn(run: Run, send: Seq, seq: Seq): string {
   return outcome === 'accepted' && a[send] > receiver.committed ? 'that acknowledgment' : '';
 }
 
-// Returns the fault behind the server's last crash up to `seq`, if any.
-export function lastCrashOf(run: Run, server: number, seq: Seq): Influence[] {
-  return faultBehind(run, lastUpTo(run.kinds.byNode('crash')(server), seq), 'brings down');
-}
-
-// Returns the fault that caused a crash or a pause, if any.
-export function faultBehind(run: Run, seq: Seq, verb: string): Influence[] {
-  const { cause, node } = run.trace.events;
-  const fault = run.faults.at(cause[seq]);
-  return fault ? [{ fault, seq, node: node[seq], effect: `${verb} ${nameOf(node[seq])}` }] : [];
+// Returns the faults that let no message of `sender` reach `receiver` after `seq`.
+export function silencers(run: Run, sender: number, receiver: number, seq: Seq): Fault[] {
+  return run.links.faultsOn(sender, receiver, seq).filter(isCertain).filter(
+    ({ isTrick, kind, messages }) => !isTrick && silencing.includes(kind) && messages === 'any');
 }
 
 // Returns true if the fault acts on every message of its kind on its links.
-export function isCertain({ answer, nth, share }: Fault): boolean {
+function isCertain({ answer, nth, share }: Fault): boolean {
   return answer === '' && nth === 0 && share === 100;
 }
