@@ -61,8 +61,8 @@ export function failedTransfer(run: Run, seq: Seq): Influence[] {
   const server = node[seq];
   if (op[seq] === 0 || run.role(server, seq) !== 'leader') return [];
   const election = run.leadership.election(server, seq);
-  const order = lastEvent(run, [server, seq], 'send',
-    (event) => event > election && run.label(event) === 'timeout_now');
+  const order = lastEvent(run, [server, seq, election], 'send',
+    (event) => run.label(event) === 'timeout_now');
   return leadingTo(keptAway(run, order, seq), `, so ${nameOf(peer[order])} doesn’t take over`);
 }
 
@@ -84,7 +84,7 @@ function timeoutCauses(run: Run, election: Seq, heard: Seq, start: Seq): Influen
   const jumps = clocks('clock_step', server)
     .filter(({ by, on }) => by > 0 && on > heard && !run.messages.isLate(time[start] - time[on]));
   const pause = run.pausesOf(leader).find(({ from, to }) => from < start && to > start);
-  const send = lastEvent(run, [leader, start], 'send', (event) => event > election &&
+  const send = lastEvent(run, [leader, start, election], 'send', (event) =>
     peer[event] === server && run.messages.isOverdue(time[start] - time[event]));
   // A leader whose clock is frozen still sends entries. If those get lost, that is the reason.
   const isSilent = run.role(leader, start) === 'leader' && !run.messages.isLost(send);

@@ -1,7 +1,7 @@
 // Finds and ranks the faults and steps that acted on the messages and servers of an explanation.
 import { without } from '../engine/configurations.js';
 import { isServer, nameOf } from '../engine/names.js';
-import { lastUpTo } from '../engine/rows.js';
+import { countUpTo, lastUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
 import { electionBehind, failedTransfer, staleEntryCauses } from './spotlight_elections.js';
@@ -98,7 +98,7 @@ function unheardVoters(run: Run, seq: Seq): Influence[] {
   if (run.kindName(seq) !== 'read_served' || run.role(server, seq) !== 'leader') return [];
   const start = requestBehind(run, seq);
   const last = (actor: number, kind: string, other: number) =>
-    lastEvent(run, [actor, seq], kind, (event) => event > start && peer[event] === other);
+    lastEvent(run, [actor, seq, start], kind, (event) => peer[event] === other);
   const configuration = run.configurations.of(server, seq);
   const heard =
     configuration.voters.filter((voter) => voter === server || last(server, 'deliver', voter) > 0);
@@ -124,7 +124,8 @@ function crashes(run: Run, { events, decisive }: Evidence): Influence[] {
 function requestBehind(run: Run, seq: Seq): Seq {
   const { node, op } = run.trace.events;
   if (op[seq] === 0) return 0;
-  return run.eventsAt(node[seq])
+  const events = run.eventsAt(node[seq]);
+  return events.subarray(countUpTo(events, run.operations.of(op[seq])?.invoke ?? 0))
     .find((event) => op[event] === op[seq] && run.kindName(event) === 'deliver') ?? 0;
 }
 

@@ -18,15 +18,17 @@ export interface Influence {
 
 const mostEventsSearched = 5000;
 
-// Returns the server's last event up to `seq` that has this kind and passes the test. Returns 0 if
-// none of its recent events does.
+// Returns the server's last event after `start` and up to `seq` that has this kind and passes the
+// test. Returns 0 if none of its recent events does.
 export function lastEvent(
-  run: Run, [server, seq]: [number, Seq], kind: string, test = (_: Seq) => true): Seq {
+  run: Run, [server, seq, start = 0]: number[], kind: string, test = (_: Seq) => true): Seq {
   const events = run.eventsAt(server);
   const count = countUpTo(events, seq);
-  const wanted = run.names.kind(kind);
-  return events.subarray(Math.max(0, count - mostEventsSearched), count)
-    .findLast((event) => run.trace.events.kind[event] === wanted && test(event)) ?? 0;
+  const first = Math.max(countUpTo(events, start), count - mostEventsSearched);
+  const [kinds, wanted] = [run.trace.events.kind, run.names.kind(kind)];
+  for (let i = count - 1; i >= first; --i)
+    if (kinds[events[i]] === wanted && test(events[i])) return events[i];
+  return 0;
 }
 
 // Returns the fault behind the server's last crash up to `seq`, if any.

@@ -58,7 +58,8 @@ export function withheldFrom(run: Run, server: number, seq: Seq): Influence[] {
   const { node, peer } = run.trace.events;
   const sends = run.kinds.of('send');
   const count = countUpTo(sends, seq);
-  for (const send of sends.slice(Math.max(0, count - mostSendsSearched), count).reverse()) {
+  for (let i = count - 1; i >= Math.max(0, count - mostSendsSearched); --i) {
+    const send = sends[i];
     if (peer[send] !== server || !isServer(node[send])) continue;
     const end = run.messages.end[send];
     const hasArrived = end > 0 && end <= seq && !run.messages.isLost(send);
