@@ -229,16 +229,18 @@ bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk,
         std::optional<RecordedRun> run = save_shrunk(harm_folder, *harm, harm_context, "");
         if (!run) return false;
         recall_difference(folder, *run);
-        // The search matches violations by ID, so another bug may be behind the one in that run.
-        note = printable(fmt::format("In another run, the same violation leads to {}: {}{}",
-                                     harm->finding.id, harm->finding.sentence, cutoff));
+        // The search matches violations by ID, so another bug may be behind the one in that run. It
+        // also takes whatever `--known` would excuse, which needn't depend on the violation.
+        const bool is_linked = begins_with_violation_of(run->explanation, shrunk.finding);
+        note = printable(fmt::format("In another run, a violation with this ID {} {}: {}{}",
+                                     is_linked ? "leads to" : "precedes", harm->finding.id,
+                                     harm->finding.sentence, cutoff));
         // A lost write convinces a maintainer more than a broken rule, so the rule's report
         // describes the run with the harm, unless that may have another bug.
         harm_context.rule_id = shrunk.finding.id;
         harm_context.scenario_file = "harm.scenario";
         context.harm_note = note;
-        if (search.continues_failure && begins_with_violation_of(run->explanation, shrunk.finding))
-            report = report_of(*run, harm_context);
+        if (search.continues_failure && is_linked) report = report_of(*run, harm_context);
     }
     return save_shrunk(folder, shrunk, context, report) &&
            write(folder.file(failure_files::harm_note), note + "\n");

@@ -85,7 +85,7 @@ TEST(Explore, LeavesAFolderWhoseScenariosAllFail) {
 
 TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
     const std::string out = new_folder();
-    const char* harm = "In another run, the same violation leads to durability.";
+    const char* harm = "In another run, a violation with this ID leads to durability.";
     expect_result(explore({"@election/a_leader_emerges", "--set", "mutation=ack_before_fsync",
                            "--seeds", "1..1", "--out", out}),
                   1, harm);

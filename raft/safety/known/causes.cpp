@@ -24,7 +24,7 @@ void Causes::add(const Violation& violation, const ObservedCluster& cluster) {
         added.term = server.term;
         added.configuration = server.configuration;
     }
-    if (!added.cause) added.cause = wrong_configuration_behind(added);
+    if (!added.cause) added.cause = wrong_configuration_behind(added, cluster);
     if (stake_of(violation) != AtRisk::everything)
         hazards_.note(violation, std::to_string(violations_.size()), cluster);
     violations_.push_back(std::move(added));
@@ -32,7 +32,11 @@ void Causes::add(const Violation& violation, const ObservedCluster& cluster) {
 
 // A wrong configuration puts everything at risk, which `--known` accepts as a link to anything. For
 // blame, the effect must concern that term, or the server must still use that configuration.
-Causes::Position Causes::wrong_configuration_behind(const Linked& effect) const {
+//
+// The term alone is no link. The removed n3 campaigns in term 2, and nobody votes for it. If n1
+// then wins term 2 twice, n3 has had no part in that.
+Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
+                                                    const ObservedCluster& cluster) const {
     for (std::size_t position = 0; position < violations_.size(); ++position) {
         const Linked& earlier = violations_[position];
         const Violation& hazard = earlier.violation;
@@ -44,7 +48,12 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect) const 
             effect.term == earlier.term || (!entries.empty() && entries[0].term == earlier.term);
         const bool is_still_in_use = effect.violation.involved[0] == hazard.involved[0] &&
                                      effect.configuration == earlier.configuration;
-        if (is_same_term || is_still_in_use) return position;
+        const std::vector<NodeId>& involved = effect.violation.involved;
+        const bool has_part =
+            std::count(involved.begin(), involved.end(), hazard.involved[0]) > 0 ||
+            cluster.servers[hazard.involved[0].value].elected_in >= earlier.term ||
+            check_of(hazard) == Check::entries_from_winner;
+        if ((is_same_term && has_part) || is_still_in_use) return position;
     }
     return std::nullopt;
 }

@@ -40,7 +40,7 @@ class Causes {
         Configuration configuration;
     };
 
-    Position wrong_configuration_behind(const Linked& effect) const;
+    Position wrong_configuration_behind(const Linked& effect, const ObservedCluster& cluster) const;
     std::vector<Violation> chains_from(const std::vector<Position>& effects) const;
 
     KnownHazards hazards_;  // each under the name of its position

@@ -33,10 +33,11 @@ TEST(HarmReport, DescribesTheHarmfulRunOnlyIfThatBeginsWithTheSameViolation) {
                                    "nodes 3\ndisk sync 50ms\nelect n1\nc1 put x 1 via n1 -> ok\n"
                                    "crash n1 n2 n3 losing\nrestart n2 n3\nwait 3s\n";
     EXPECT_HAS(report_with(lost_write), "shows alone. It leads to");
-    EXPECT_HAS(report_with(lost_write, {.harm = {}, .continues_failure = false}), "In another run");
+    EXPECT_HAS(report_with(lost_write, {.harm = {}, .continues_failure = false}),
+               "In another run, a violation with this ID leads to");
     const std::string other = report_with("mutation apply_before_commit\n" + calm);
     EXPECT_HAS(other, "Finding: persisted_before_sent");
-    EXPECT_HAS(other, "In another run, the same violation leads to");
+    EXPECT_HAS(other, "In another run, a violation with this ID precedes");
 }
 
 }  // namespace
