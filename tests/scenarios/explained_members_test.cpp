@@ -16,15 +16,33 @@ sim::Trace trace_of(const std::string& steps) {
     return explained(scenario_of("nodes 3\nspares 1\nliveness off\nelect n1\n" + steps), 1).trace;
 }
 
-TEST(MemberTable, TellsACommittedChangeFromAReplacedOneIfTheRaftReportsNoMembers) {
+std::string table_of(const sim::Trace& trace) {
     RecordedRun run;
-    run.trace = trace_of(
+    run.trace = trace;
+    run.explanation.sentences.emplace_back();
+    return member_table(run, trace.records.size());
+}
+
+TEST(MemberTable, TellsACommittedChangeFromAReplacedOneIfTheRaftReportsNoMembers) {
+    sim::Trace trace = trace_of(
         "wait 100ms\nisolate n1\nremove n3 for 10ms\nelect n2\nheal\nwait 1s\n"
         "add n4 as learner\nwait 1s\n");
-    for (sim::Record& event : run.trace.records)
-        if (has_kind(event, kv::TraceKind::members)) event.kind = sim::Kind::timer_fired;
-    const std::string table = member_table(run, run.trace.records.size());
-    EXPECT_PRED_FORMAT2(IsSubstring, "|no: replaced|\n|3 (term 2)|", table);
+    for (sim::Record& event : trace.records)
+        if (has_kind(event, kv::TraceKind::members) || has_kind(event, kv::TraceKind::applied))
+            event.kind = sim::Kind::timer_fired;
+    const std::string table = table_of(trace);
+    EXPECT_PRED_FORMAT2(IsSubstring, "|no, another entry was|\n|3 (term 2)|", table);
+    EXPECT_PRED_FORMAT2(IsSubstring, "s|by ", table);
+}
+
+TEST(MemberTable, CallsAChangeCommittedEvenIfAnotherEntryWasCommittedAtItsIndex) {
+    const std::string table = table_of(
+        explained(scenario_of("nodes 3\nliveness off\nmutation restart_commits_log\nelect n1\n"
+                              "wait 100ms\nisolate n1\nremove n3 for 10ms\nelect n2\nwait 100ms\n"
+                              "crash n1\nrestart n1\nwait 100ms\n"),
+                  1)
+            .trace);
+    EXPECT_PRED_FORMAT2(IsSubstring, "|2 (term 1)|", table);
     EXPECT_PRED_FORMAT2(IsSubstring, "s|by ", table);
 }
 

@@ -2,9 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <span>
 #include <vector>
 
+#include "kv/explanation/builder/trace_index.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/markdown.hpp"
 #include "scenarios/failure/report/sections.hpp"
@@ -21,18 +23,26 @@ struct MemberChange {
     bool was_asked = false;                 // false for an entry with the initial members
     std::string members{};
     std::string first_use{};  // the first server to use the members: "n1 at 0.200000s"
-    std::string committed{};  // "by 0.300000s", or "no: replaced"
+    std::optional<Time> committed{};
+    bool has_lost = false;  // another entry was committed at its index
 };
 
-// Notes the fate of each change with the index of this event's entry, which is committed. A Raft
-// may never report the members of a committed change: it may fail on them, or see no difference.
-void settle(std::vector<MemberChange>& changes, const sim::Record& event) {
+// Notes the fate of each change up to the index that the event's server has committed or applied.
+// With a bug, n1 commits another entry at that index, and n2 later commits the change all the same.
+void settle(std::vector<MemberChange>& changes, const sim::Record& event, kv::TraceIndex& index) {
     for (MemberChange& change : changes) {
-        if (change.appended->a != event.a || !change.committed.empty()) continue;
-        change.committed = change.appended->term == event.term
-                               ? "by " + time_with_six_decimals(event.time)
-                               : "no: replaced";
+        if (change.appended->a > event.a || change.committed) continue;
+        const raft::Term term = index.server(event.node, event.seq).term_at({change.appended->a});
+        if (term.value == change.appended->term)
+            change.committed = event.time;
+        else if (term != raft::Term{})
+            change.has_lost = true;
     }
+}
+
+std::string fate_of(const MemberChange& change) {
+    if (change.committed) return "by " + time_with_six_decimals(*change.committed);
+    return change.has_lost ? "no, another entry was" : "";
 }
 
 // Returns the changes of members that were appended up to the time of the event `last`, with when
@@ -42,11 +52,12 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
     using enum kv::TraceKind;
     std::vector<MemberChange> changes;
     bool was_asked = false;
+    kv::TraceIndex index(trace);
     for (const sim::Record& event : trace.records) {
         // One call may commit a change, break a rule, and only then report the new members.
         if (last == 0 || event.time > trace.records[last - 1].time) break;
         was_asked = was_asked || has_kind(event, requested);
-        if (has_kind(event, applied)) settle(changes, event);
+        if (has_kind(event, committed) || has_kind(event, applied)) settle(changes, event, index);
         // In the three kinds of events below, `a` and `term` are the index and the term of an
         // entry. `configured` says that a server uses its members, and `members` that they are
         // committed.
@@ -65,7 +76,7 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
             change->first_use = name_of(event.node) + " at " + time_with_six_decimals(event.time);
         } else if (has_kind(event, members)) {
             change->members = trace.text_of(event.seq);
-            settle(changes, event);
+            if (!change->committed) change->committed = event.time;
         }
     }
     std::erase_if(changes, [](const MemberChange& change) { return !change.was_asked; });
@@ -78,6 +89,8 @@ std::vector<MemberChange> changes_up_to(sim::Seq last, const sim::Trace& trace) 
 // shows when each was appended, first used, and committed, because Rafts differ in when they use
 // one.
 std::string member_table(const RecordedRun& run, sim::Seq last) {
+    // A trace that contradicts itself has no explanation, and can't be decoded.
+    if (run.explanation.sentences.empty()) return {};
     const std::vector<MemberChange> changes = changes_up_to(last, run.trace);
     if (changes.empty()) return {};
     std::string table =
@@ -85,11 +98,10 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
     for (const MemberChange& change :
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *change.appended;
-        table +=
-            fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, raft::Term{entry.term},
-                        change.members.empty() ? "not reported" : markdown_escaped(change.members),
-                        name_of(entry.node), time_with_six_decimals(entry.time), change.first_use,
-                        change.committed);
+        table += fmt::format("|{} (term {})|{}|{} at {}|{}|{}|\n", entry.a, raft::Term{entry.term},
+                             change.members.empty() ? "unknown" : markdown_escaped(change.members),
+                             name_of(entry.node), time_with_six_decimals(entry.time),
+                             change.first_use, fate_of(change));
     }
     return table;
 }
