@@ -208,7 +208,16 @@ void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
     all.insert(later, added);
 }
 
+bool names_line(const Statement& statement) {
+    return std::any_of(
+        statement.cited_facts.begin(), statement.cited_facts.end(), [](const CitedFact& fact) {
+            const auto* cited = std::get_if<CitedEvent>(&fact);
+            return cited != nullptr && has_kind(cited->event.record, TraceKind::step);
+        });
+}
+
 void insert_decision(const Statement& decision, Explanation& explanation) {
+    explanation.names_line = names_line(decision);
     explanation.cause = decision.seq;
     explanation.is_decision = !decision.rule.empty();
     explanation.rule = decision.rule;
@@ -227,6 +236,7 @@ void add_unusual_input(const decisions::TraceQueries& run, Explanation& explanat
     const std::optional<Statement> input = unusual_input(run, explanation.cause);
     if (!input || !is_confirmed(*input, run.trace())) return;
     explanation.unusual = words_of(*input);
+    explanation.names_line = explanation.names_line || names_line(*input);
     for (const sim::Seq seq : events_in(*input))
         if (!has_kind(run[seq], TraceKind::step)) add_new(explanation.evidence, {seq});
     std::sort(explanation.evidence.begin(), explanation.evidence.end());
@@ -283,6 +293,30 @@ Explanation with_files(Explanation explanation, const sim::Trace& trace) {
     return with_evidence(std::move(explanation), trace);
 }
 
+// n2 sends its vote before that is durable, which `--known` excuses. n1 then wins with that vote,
+// and can't know that anything is wrong with it.
+bool is_fault_of_voters(const raft::Violation& violation, const TraceIndex& index) {
+    return violation.id == "quorum_recount.votes" && violation.involved.size() > 1 &&
+           index.is_election(violation.event);
+}
+
+void withdraw_blame(Explanation& explanation) {
+    explanation.is_decision = false;
+    explanation.decision.clear();
+    explanation.rule.clear();
+}
+
+// Returns true if the event at which a mistake is seen is no action of its server: a message
+// arrives, or a write ends. In a stall, the mistake is always what doesn't follow the event. And a
+// server has taken up a wrong configuration, or kept one, before the check sees it in use.
+bool shows_omission(const Explanation& explanation, const TraceIndex& index) {
+    const bool is_stall = index.finding() != nullptr && index.finding()->name == "recovery";
+    const bool is_passive =
+        of_kind(sim::Kind::deliver, TraceKind::persisted)(index.event(explanation.cause));
+    return is_passive || is_stall ||
+           explanation.check == name_of(raft::Check::latest_configuration);
+}
+
 Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
     if (needs_own_state_story(trace, detected))
@@ -294,6 +328,8 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     const raft::Violation* grave = first_serious_violation(violations);
     Explanation explanation = confirmed_steps(steps, trace, grave == nullptr ? 0 : grave->event);
     const decisions::TraceQueries run(trace, index, detected.findings);
+    if (grave != nullptr && is_fault_of_voters(*grave, index) && explanation.cause == grave->event)
+        withdraw_blame(explanation);
     if (explanation.is_decision)
         if (const Statement input = run.trigger_sentence(explanation.cause);
             is_confirmed(input, trace))
@@ -308,6 +344,7 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
         }
         insert_decision(*decision, explanation);
     }
+    explanation.is_omission = explanation.is_decision && shows_omission(explanation, index);
     explanation = with_files(std::move(explanation), trace);
     add_unusual_input(run, explanation);
     return explanation;

@@ -47,16 +47,22 @@ struct Explanation {
     std::string wrong_answer{};  // the headline of the history's violation, if it has one
     // Says that the message behind `cause` was late, duplicated, or from an earlier term, and why.
     std::string unusual{};
+    // The mistake is that a server never did something, so the event `cause` isn't wrong itself. n2
+    // is rightly elected at that event, and then never leaves its joint configuration.
+    bool is_omission = false;
+    bool names_line = false;  // `gist` or `unusual` names a line of the scenario
 };
 
 // Returns the heading of the gist and the evidence, in lowercase.
 inline const char* heading_of(const Explanation& explanation) {
-    return explanation.is_decision ? "the wrong decision" : "where the failure shows";
+    if (!explanation.is_decision) return "where the failure shows";
+    return explanation.is_omission ? "where the mistake shows" : "the wrong decision";
 }
 
 // Returns the words that mark the sentence about the cause.
 inline const char* mark_of(const Explanation& explanation) {
-    return explanation.is_decision ? "the first wrong decision" : "start here";
+    if (!explanation.is_decision) return "start here";
+    return explanation.is_omission ? "the mistake shows here" : "the first wrong decision";
 }
 
 // Explains a failure, from the steps of its scenario over the first wrong decision to the harm.

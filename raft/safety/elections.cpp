@@ -141,6 +141,13 @@ void Checkers::quorum_recount_of_votes(ObservedServer& s) {
                            "{} became leader of term {} with a majority that needs its own vote, "
                            "although it had given that vote to {}.",
                            s.self, s.term, s.vote.candidate);
+        // n2 sends its vote, and saves it afterwards. n1 can't know that, so n2 is involved.
+        const NodeSet early = s.votes_in(s.term).sent - votes;
+        if (has_voted && is_majority_for(s, votes | early))
+            return details({"votes", {s.self, early.lowest()}},
+                           "{} became leader of term {} with a majority that needs votes which "
+                           "weren't durable when {} sent them.",
+                           s.self, s.term, list_of(early));
         return details({"votes", {s.self}},
                        "{} became leader of term {} without a majority: of the voters {}, {} had "
                        "given it a durable vote in that term.",

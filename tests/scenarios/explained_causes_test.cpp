@@ -47,6 +47,41 @@ TEST(ExplainedCause, IsAVoteForAWorseLogWithBothLogs) {
                         cause_of(run));
 }
 
+TEST(ExplainedCause, IsNoVoteThatArrivedOnlyAfterTheElection) {
+    // n3 casts the first wrong vote, but n1 wins with those of n4 and n5.
+    const ExplainedRun run = explained_text(
+        "nodes 5\nclients 3\nraft pre-vote off check-quorum off election 1s..2s\n"
+        "mutation vote_len_only\nelect n1\nisolate n1\nc1 put a 1 via n1\nc2 put b 1 via n1\n"
+        "c3 put c 1 via n1\nwait 50ms\nelect n2\nwait 100ms\ncrash n2\n"
+        "drop append_entries from all to all\nheal n1\nslow n3 -> n1 by 100ms\n"
+        "slow n1 -> n4 by 20ms\nslow n1 -> n5 by 20ms\nclock n3 n4 n5 freezes\ncrash n1\n"
+        "restart n1\nwait 5s\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "n4 voted for n1 in term 3", run.explanation.gist);
+}
+
+TEST(ExplainedInput, OfAnAcknowledgmentIsNoMessageOfALaterTerm) {
+    sim::Trace trace = explained_text("nodes 3\nelect n1\n").trace;
+    const auto input_of_acknowledgment = [&](std::uint64_t term) {
+        const sim::Seq arrival = trace.records.size() + 1;
+        trace.records.push_back({.seq = arrival,
+                                 .kind = sim::Kind::deliver,
+                                 .node = node(2),
+                                 .peer = node(1),
+                                 .term = 5});
+        trace.records.push_back({.seq = arrival + 1,
+                                 .cause = arrival,
+                                 .kind = static_cast<sim::Kind>(kv::TraceKind::ack_sent),
+                                 .node = node(2),
+                                 .peer = node(1),
+                                 .term = term});
+        kv::TraceIndex index(trace);
+        const raft::Findings findings;
+        return kv::decisions::TraceQueries(trace, index, findings).triggering_input(arrival + 1);
+    };
+    EXPECT_NE(input_of_acknowledgment(5), 0U);
+    EXPECT_EQ(input_of_acknowledgment(3), 0U);
+}
+
 TEST(ExplainedCause, IsAFailedSyncLongBeforeTheServerRefusesToStart) {
     const ExplainedRun run = ignored_sync();
     EXPECT_PRED_FORMAT2(IsSubstring, "The sync of n3's term and vote failed", cause_of(run));
@@ -83,7 +118,7 @@ TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
 
 TEST(ExplainedWait, EndsBeforeTheLaterWritesThatGotTheClusterGoing) {
     EXPECT_PRED_FORMAT2(IsSubstring,
-                        "which was lost. In this term, it had no acknowledgment of entry 3",
+                        "which was lost. In this term, it had no acknowledgment from n3 of entry 3",
                         run_of("lost_append_not_resent").explanation.decision);
 }
 

@@ -27,9 +27,13 @@ Seq ExplanationBuilder::first_violation() const {
 }
 
 // Adds the votes for a leader that lacks an entry, with both logs. If any vote was wrong, the right
-// ones don't matter.
+// ones don't matter. Neither does one that was still on its way when the leader won.
 void ExplanationBuilder::add_votes(Seq election) {
-    const std::vector<VoteClaim> votes = votes_for(trace_, election);
+    std::vector<VoteClaim> votes = votes_for(trace_, election);
+    const Ballots ballots = trace_.ballots(election);
+    // A Raft may not report which votes it has counted.
+    const NodeSet unused = ballots.votes.is_empty() ? NodeSet{} : ballots.uncounted;
+    std::erase_if(votes, [&](const VoteClaim& vote) { return unused.contains(vote.voter); });
     const bool has_wrong_one = std::any_of(votes.begin(), votes.end(),
                                            [](const VoteClaim& vote) { return vote.is_wrong(); });
     for (const VoteClaim& vote : votes)

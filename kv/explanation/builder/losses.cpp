@@ -144,15 +144,15 @@ Seq ExplanationBuilder::proposed_at(EntryId entry) const {
     return 0;
 }
 
-// Adds the first entry that the truncation removed, and which servers still had it.
+// Adds the first entry that the truncation removed. It doesn't say on which disks that entry is,
+// because the server's own disk keeps it until the truncation is synced.
 void ExplanationBuilder::add_truncation(Seq truncation) {
     const Record& record = trace_.event(truncation);
     const Index first{record.a};
     const EntryId entry{trace_.server(record.node, truncation - 1).term_at(first), first};
     if (entry.term == Term{}) return;
     add_event(detail, proposed_at(entry));
-    steps_.add(detail, {event_claim(truncation), LostEntryClaim{truncation, record.node, entry},
-                        copies(entry, truncation)});
+    steps_.add(detail, {event_claim(truncation), LostEntryClaim{truncation, record.node, entry}});
 }
 
 namespace {

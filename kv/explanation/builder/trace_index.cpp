@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/claims/links.hpp"
 #include "kv/observe/offline.hpp"
 #include "kv/observe/trace_words.hpp"
 
@@ -43,8 +44,10 @@ void TraceIndex::add(const Record& each) {
     if (is(each.seq, TraceKind::result)) {
         call.result = each.seq;
         // Only the server that answered has read what the client saw.
-        if (each.peer != nobody)
-            std::erase_if(call.reads, [&](sim::Seq read) { return event(read).node != each.peer; });
+        const auto is_unseen = [&](sim::Seq read) {
+            return event(read).node != each.peer || read > answer_behind(each, trace_);
+        };
+        if (each.peer != nobody) std::erase_if(call.reads, is_unseen);
     }
     if (is(each.seq, TraceKind::proposed)) call.proposals.push_back(each.seq);
     if (is(each.seq, TraceKind::read_served) && call.result == 0) call.reads.push_back(each.seq);

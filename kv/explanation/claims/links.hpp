@@ -28,6 +28,13 @@ constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
     return event.kind == sim::Kind::deliver && (event.b != 0) == (fate != TrafficClaim::Fate::late);
 }
 
+// Returns the event that sent the answer behind a client's result, or else the result itself. n2
+// may serve four copies of one read, and only those before this event can be what the client saw.
+inline sim::Seq answer_behind(const sim::Record& result, const sim::Trace& trace) {
+    const sim::Seq sent = result.cause == 0 ? 0 : trace.records[result.cause - 1].msg;
+    return sent == 0 ? result.seq : sent;
+}
+
 // Returns true if a network fault with these details applies to the message that the event `sent`
 // sends: the message has the fault's kind, crosses its partition, and takes one of its links. A
 // detail that the fault lacks restricts nothing.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "kv/explanation/claims/links.hpp"
 #include "kv/observe/causes.hpp"
 #include "kv/trace_schema.hpp"
 
@@ -20,17 +21,33 @@ const sim::TraceFinding* wrong_answer_in(const sim::Trace& trace) {
     return nullptr;
 }
 
-// Returns the event with which a server served the read that can't be linearized, or null. If two
-// clients get stale values, the report describes only one of them.
-const sim::Record* wrong_read(const sim::TraceFinding& answer, const sim::Trace& trace) {
-    if (answer.event == 0 || answer.event > trace.records.size()) return nullptr;
-    for (Seq seq = answer.event; seq > 0; --seq) {
+// Returns the event with which a server served the read that ends at `result`, or null.
+const sim::Record* read_behind(Seq result, const sim::Trace& trace) {
+    if (result == 0 || result > trace.records.size()) return nullptr;
+    for (Seq seq = answer_behind(trace.records[result - 1], trace); seq > 0; --seq) {
         const sim::Record& event = trace.records[seq - 1];
-        if (has_kind(event, TraceKind::read_served) &&
-            event.op == trace.records[answer.event - 1].op)
+        if (has_kind(event, TraceKind::read_served) && event.op == trace.records[result - 1].op)
             return &event;
     }
     return nullptr;
+}
+
+// Returns the event with which a server served the read that can't be linearized, or null. If two
+// clients get stale values, the report describes only one of them.
+//
+// Two writes overlap, c3 reads the first, and c1 later reads the second. The history fails only at
+// c1's answer, but if c3's read alone has violated an invariant, that is the wrong one.
+const sim::Record* wrong_read(const sim::TraceFinding& answer, const raft::Causes& causes,
+                              const sim::Trace& trace) {
+    const auto is_violation = [&](const sim::Record* read) {
+        return read != nullptr && !causes.leading_to(read->seq).empty();
+    };
+    const sim::Record* const last = read_behind(answer.event, trace);
+    if (is_violation(last)) return last;
+    for (const Seq conflicting : answer.events)
+        if (const sim::Record* read = read_behind(conflicting, trace); is_violation(read))
+            return read;
+    return last;
 }
 
 // Returns true if another server led or committed while the reader's server had a lease, and the
@@ -74,7 +91,7 @@ raft::Findings related_violations(const raft::Findings& violations, const sim::T
     };
     const Violation* leading = leading_violation(violations, trace);
     const sim::TraceFinding* answer = wrong_answer_in(trace);
-    const sim::Record* read = answer == nullptr ? nullptr : wrong_read(*answer, trace);
+    const sim::Record* read = answer == nullptr ? nullptr : wrong_read(*answer, causes, trace);
     if (leading != nullptr) add(causes.leading_to(leading->event));
     if (read != nullptr) add(causes.leading_to(read->seq));
     if (leading == nullptr && answer == nullptr) add(causes.leading_to_stop());

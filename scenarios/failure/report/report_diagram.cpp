@@ -199,13 +199,11 @@ class SmallDiagram {
     std::size_t words_ = 0;
 };
 
-// Returns the mark for the cause. If a server failed to do something, no event shows that, and the
-// cause is the input before it. The server may have handled that input correctly, so it isn't
-// "WRONG".
+// Returns the mark for the cause. If a server failed to do something, no event shows that. The
+// server may have handled the marked input correctly, so that isn't "WRONG".
 const char* label_of_cause(const RecordedRun& run) {
     if (!run.explanation.is_decision) return "START HERE";
-    const bool is_input = run.trace.records[run.explanation.cause - 1].kind == sim::Kind::deliver;
-    return is_input || run.result.verdict == Verdict::liveness ? "GOES WRONG AFTER" : "WRONG";
+    return run.explanation.is_omission ? "THE MISTAKE SHOWS" : "WRONG";
 }
 
 }  // namespace

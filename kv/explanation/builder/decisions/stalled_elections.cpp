@@ -91,7 +91,7 @@ void find_unused_majority(StalledCluster& stall, NodeId server, MessageKind kind
                                : "A correct server waits for the pre-votes, and with a majority "
                                  "votes for itself in a new term (§9.6).")
             .with_summary(
-                is_real ? "{0.node} never became leader, although a majority had voted for it."
+                is_real ? "{0.node} did not become leader, although a majority had voted for it."
                         : "{0.node} never began the election, although it and those who had "
                           "granted it a pre-vote were a majority.");
         return stall.blame(statement);
@@ -176,7 +176,7 @@ void examine_voter(StalledCluster& stall, NodeId candidate, NodeId voter) {
                      {run.cite(campaign), run.never(requests, campaign)})
                 .with_rule("A correct candidate asks every voter (§3.4).")
                 .with_summary(
-                    "{0.node} kept standing for election, but never asked {1.peer} for its vote."));
+                    "{0.node} kept starting elections, but did not ask {1.peer} for its vote."));
     // Many Rafts ignore a request from a server that they don't know as a voter, or from an earlier
     // term, so neither silence is blamed.
     if (!stall.members_of(voter).voters().contains(candidate)) return;
@@ -224,7 +224,7 @@ void find_blocking_learner(StalledCluster& stall, NodeId server) {
                  run.state(run[refusal].peer, refusal), run.never(vote_requests(server), refusal)})
             .with_rule("A correct server campaigns while others need its log, even if it is no "
                        "voter in its own configuration (§4.2.2).")
-            .with_summary("{0.node} kept refusing its vote, but never campaigned itself, although "
+            .with_summary("{0.node} kept refusing its vote, but did not campaign itself, although "
                           "no voter could win without it."));
 }
 
@@ -269,7 +269,7 @@ void find_missing_candidate(StalledCluster& stall, NodeId server) {
              run.never(vote_requests(server), silence_start),
              run.never(self_votes(server), silence_start)})
         .with_summary(
-            "{0.node} never asked for a vote, although it heard from no leader for {1.span}.");
+            "{0.node} did not ask for a vote, although it heard from no leader for {1.span}.");
     // If the silence begins with a restart, the trace doesn't show what went wrong, so the
     // statement cites no rule.
     if (!has_kind(run[silence_start], TraceKind::recovered))

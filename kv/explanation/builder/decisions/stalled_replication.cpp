@@ -179,8 +179,9 @@ class FollowerExchange {
                               : " At {0.time}, it had sent {0.peer} {0.message}, which arrived.",
                           {run_.cite(sent), run_.cite(delivery_or_drop)});
         statement.add(
-            " In this term, it had no acknowledgment of entry {0.index} or a later one, but sent "
-            "{0.peer} none of those, then or in the next {0.span}, in which a reply "
+            " In this term, it had no acknowledgment from {0.peer} of entry {0.index} or a later "
+            "one, but sent "
+            "it none of those, then or in the next {0.span}, in which a reply "
             "arrived {1.times}.",
             {run_.never(useful, reply), run_.count(replies(), reply),
              run_.never(replies().with_answer(yes).index_at_least(needed), election_.seq)});
@@ -193,8 +194,8 @@ class FollowerExchange {
                 .with_rule("A correct leader goes on after what a follower has acknowledged, and "
                            "retries until it has every entry (§3.5).")
                 .with_summary(
-                    "The leader {0.node} did not go on to send {0.peer} the first entry "
-                    "for which it had no acknowledgment, although {0.peer} kept answering."));
+                    "After the marked event, the leader {0.node} never sent {0.peer} the entries "
+                    "that it had no acknowledgment for, although {0.peer} kept answering."));
     }
 
     // Blames a follower that keeps getting the entry `needed`, but neither acknowledges nor rejects
@@ -290,15 +291,16 @@ class FollowerExchange {
         // A snapshot's details are the byte range of a chunk.
         const bool comes_in_chunks = !run_.index().details(run_[arrival].msg).is_empty();
         if (comes_in_chunks) return true;
-        stall_.blame(run_.on_arrival(arrival)
-                         .add(" Its log {0.log}, but it never installed a snapshot, although one "
-                              "arrived {1.times}.",
-                              {run_.state(follower_, arrival), run_.count(snapshots, arrival - 1),
-                               run_.never(loads, arrival)})
-                         .with_rule("A correct follower replaces its log with a snapshot that "
-                                    "reaches further (§5.1).")
-                         .with_summary("{0.node} never installed the snapshot that {0.peer} kept "
-                                       "sending, although it reached beyond its log."));
+        stall_.blame(
+            run_.on_arrival(arrival)
+                .add(" Its log {0.log}, but from then on it installed no snapshot, although one "
+                     "arrived {1.times}.",
+                     {run_.state(follower_, arrival), run_.count(snapshots, arrival - 1),
+                      run_.never(loads, arrival)})
+                .with_rule("A correct follower replaces its log with a snapshot that "
+                           "reaches further (§5.1).")
+                .with_summary("{0.node} never installed the snapshot that {0.peer} kept "
+                              "sending, although it reached beyond its log."));
         return true;
     }
 

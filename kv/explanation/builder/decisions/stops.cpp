@@ -70,13 +70,13 @@ void add_background(const TraceQueries& run, const Record& event, Statement& sta
         statement.add(" At {0.time}, it had received {0.message}.", {run.cite(offered)});
     const Seq asked = last_request(run, event.seq);
     if (asked == 0) return;
-    // The Raft may have ignored the last request, so an entry says more.
+    // The Raft may have ignored the last request, so an entry says more. Only a leader gets one.
     if (const Seq change = unused_change_in_log(run, event); change != 0)
         statement.add(
             " The last change of members in its log was entry {0.index}, which {0.node} had "
             "appended at {0.time}.",
             {run.cite(change)});
-    else
+    else if (run.index().server(event.node, event.seq).role == Role::leader)
         statement.add(" The administrator had asked for {0.text}.", {run.cite(asked)});
 }
 

@@ -59,9 +59,17 @@ Seq TraceQueries::first_majority(const EventPattern& arrivals, Seq after) const 
 }
 
 Seq TraceQueries::triggering_input(Seq seq) const {
-    const NodeId server = index_.event(seq).node;
-    for (; seq != 0 && index_.event(seq).node == server; seq = index_.event(seq).cause)
-        if (of_kind(Kind::deliver, Kind::timer_fired, Kind::boot)(index_.event(seq))) return seq;
+    const Record& action = index_.event(seq);
+    for (; seq != 0 && index_.event(seq).node == action.node; seq = index_.event(seq).cause) {
+        const Record& input = index_.event(seq);
+        // n1 queues the write for an append of term 3 behind that for a heartbeat of term 5. The
+        // trace links both answers to the heartbeat, which can't be what the first one answers.
+        const bool is_answer = of_kind(TraceKind::ack_sent, TraceKind::vote_sent)(action);
+        if (is_answer && input.kind == Kind::deliver &&
+            (input.peer != action.peer || input.term > action.term))
+            return 0;
+        if (of_kind(Kind::deliver, Kind::timer_fired, Kind::boot)(input)) return seq;
+    }
     return 0;
 }
 

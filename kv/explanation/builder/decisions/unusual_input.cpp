@@ -42,15 +42,30 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
     if (!pauses_receiver && !hits_message) return false;
     const Record& end = end_of(run, fault);
     if (end.seq != 0 && end.seq < sent.seq) return false;
-    // The trace doesn't say which messages `duplicate any 5%` picks, and the network may have made
-    // the copy by itself.
-    if (message.fate == TrafficClaim::Fate::repeated)
-        return !details.find(sim::DetailKey::share_ppm);
+    if (message.fate == TrafficClaim::Fate::repeated) return true;
     const Time kept_until = end.seq == 0 ? until : std::min(end.time, until);
     const Duration kept = kept_until - std::max(sent.time, fault.time);
     const std::optional<std::uint64_t> delay = details.find(sim::DetailKey::by_us);
     const std::int64_t added = delay ? static_cast<std::int64_t>(*delay) : kept.us;
     return 2 * added >= (until - sent.time).us;
+}
+
+// Returns the fault that has delayed or copied the message, or 0 if that is uncertain.
+//
+// The trace doesn't say which messages `hold any 5%` or `duplicate any #3` picks. Such a fault is
+// named only for a late message that no other fault explains, and never for a copy, which the
+// network may have made by itself.
+Seq fault_behind(const TraceQueries& run, const Journey& message) {
+    std::vector<Seq> uncertain;
+    for (Seq fault = run.last({Kind::fault_on}, message.until - 1); fault != 0;
+         fault = run.last({Kind::fault_on}, fault - 1)) {
+        if (!accounts_for(run, run[fault], message)) continue;
+        const sim::Details details = run.index().details(fault);
+        if (!details.find(sim::DetailKey::share_ppm) && !details.find(sim::DetailKey::nth))
+            return fault;
+        uncertain.push_back(fault);
+    }
+    return uncertain.size() == 1 && message.fate == TrafficClaim::Fate::late ? uncertain[0] : 0;
 }
 
 // Returns true if a message that was sent later on the same link has arrived first.
@@ -66,10 +81,7 @@ bool is_overtaken(const TraceQueries& run, const Record& arrival) {
 }  // namespace
 
 Statement& end_with_fault(const TraceQueries& run, const Journey& message, Statement& statement) {
-    Seq fault = message.until;
-    do {
-        fault = run.last({Kind::fault_on}, fault - 1);
-    } while (fault != 0 && !accounts_for(run, run[fault], message));
+    const Seq fault = fault_behind(run, message);
     if (fault != 0) statement.add(", because of {0.text}", {run.cite(fault)});
     Seq step = fault;
     while (step != 0 && !run.index().is(step, TraceKind::step)) step = run[step].cause;
