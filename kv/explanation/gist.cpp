@@ -59,8 +59,8 @@ std::string summary_of_deposed(const DeposedClaim& deposed, const sim::Trace& tr
 std::string summary_of_read(const Step& step, const sim::Trace& trace) {
     if (const auto* claim = wrong_claim_in<UnconfirmedLeaderClaim>(step))
         return fmt::format(
-            "{} answered a read although no majority had confirmed that it still led: it had heard "
-            "{}{}.",
+            "{} answered a read although no majority had confirmed that it still led: since "
+            "the client's call, it had heard {}{}.",
             name_of(claim->node),
             claim->heard.is_empty() ? "from no other server" : "only from " + list_of(claim->heard),
             claim->learners.is_empty() ? "" : ", and a learner has no vote");

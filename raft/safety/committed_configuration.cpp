@@ -58,9 +58,9 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
         return report_with(Check::committed_configuration, facts, [&] {
             return details({"no_vote", {s.self}},
                            "{} began an election for term {}, although it has no vote in the "
-                           "configuration '{}', and knew that this was committed.",
+                           "committed configuration '{}'.",
                            s.self, s.term, describe(latest.configuration))
-                .with_danger("It can depose the leader, and lead although nobody wants it to.");
+                .with_danger("Such a server can depose a leader, or even become one.");
         });
     }
     const ConfigurationEntry* waiting = unapplied_change(s);

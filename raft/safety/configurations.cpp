@@ -206,8 +206,8 @@ void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
          {FindingFact::same_voters, have_same_voters(s.configuration, latest)}});
     report_with(Check::latest_configuration, facts, [&] {
         return details({"not_in_use", {s.self}},
-                       "{} used the configuration '{}', but the latest one in its log and its "
-                       "snapshot was '{}'.",
+                       "{} used the configuration '{}', but the latest one in its log, "
+                       "counting any compacted entries, was '{}'.",
                        s.self, describe(s.configuration), describe(latest))
             .with_danger("It may count the wrong servers.");
     });

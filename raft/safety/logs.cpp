@@ -254,16 +254,17 @@ void Checkers::keeps_promised_entries(ObservedServer& s) {
     if (!s.log.holds(matching.entry))
         report(Check::removes_only_conflicts, [&] {
             return details({"matching_entries", {s.self}, {matching.entry}},
-                           "{} removed entry {} from its disk, although it had acknowledged it, "
-                           "and its leader has it, too. The leader may already count on this copy.",
+                           "{} removed entry {} from its stored log, although it had acknowledged "
+                           "it, and its leader has it, too. The leader may already count on this "
+                           "copy.",
                            s.self, matching.entry);
         });
     event_ = committed.event;
     if (!s.log.holds(committed.entry))
         report(Check::keeps_committed, [&] {
             return details({"removed", {s.self}, {committed.entry}},
-                           "{} removed entry {} from its disk, although it knew that the entry was "
-                           "committed. The commit may rest on this copy.",
+                           "{} removed entry {} from its stored log, although it knew that the "
+                           "entry was committed. The commit may rest on this copy.",
                            s.self, committed.entry);
         });
     event_ = write;

@@ -155,18 +155,17 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
                            s.self, o.peer, o.term, match, s.disk.term());
         const bool is_other_entry = is_term_durable && is_long_enough;
         const std::string why =
-            is_other_entry ? fmt::format("but it has entry {} there, not the leader's",
+            is_other_entry ? fmt::format("but its disk had entry {} there, not the leader's",
                                          text(entry_at(s.disk.log(), match)))
                            : fmt::format("but its disk had only term {} and the log up to index {}",
                                          s.disk.term(), s.disk.last().value);
-        const char* danger = is_other_entry ? "The leader may count a copy that doesn't exist."
-                                            : "The leader may count a copy that a crash can lose.";
         return details({is_other_entry ? "other_entries" : "acknowledgement",
                         {s.self, o.peer},
                         {entry_at(s.log, match)}},
                        "{} acknowledged to {} in term {} that it has the log up to index {}, {}.",
                        s.self, o.peer, o.term, match, why)
-            .with_danger(danger + std::string(remark_on(o)));
+            .with_danger(fmt::format("The leader may rely on state that isn't on that disk.{}",
+                                     remark_on(o)));
     });
     return facts.has(FindingFact::saved_with_later_term) &&
            facts.has(FindingFact::no_vote_for_worse_log);
@@ -247,10 +246,12 @@ void Checkers::match_is_acknowledged(const ObservedServer& s, NodeId follower, I
         {FindingFact::committed, match <= committed_.last().index},
         {FindingFact::unverifiable, !has(committed_log | EvidenceSet{Evidence::disk})}};
     report_with(Check::match_is_acknowledged, facts, [&] {
+        const std::string acknowledged =
+            sent == Index{} ? "no entry" : fmt::format("only entries up to index {}", sent.value);
         return details({"too_high", {s.self, follower}, {entry_at(s.log, match)}},
-                       "{}, leader of term {}, set its match index for {} to {}, but {} had "
-                       "acknowledged only entries up to index {} in that term.",
-                       s.self, s.term, follower, match, follower, sent);
+                       "{}, leader of term {}, had the match index {} for {}, but {} had "
+                       "acknowledged {} in that term.",
+                       s.self, s.term, match, follower, follower, acknowledged);
     });
 }
 

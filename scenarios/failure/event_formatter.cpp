@@ -77,6 +77,9 @@ const EventPhrase* EventFormatter::phrase_of(const Record& record) const {
         if (const auto* variant = phrase_for(fmt::format("{} {}", phrase->kind, label)))
             return variant;
     }
+    // The trace lists the entries that a server keeps beside a new snapshot as appended.
+    if (phrase != nullptr && phrase->kind == "append" && context_.subject_of(record.seq) != nullptr)
+        return phrase_for("append loaded");
     if (phrase == nullptr || phrase->kind != "apply") return phrase;
     const EventPhrase* const skip = phrase_for_skip(value("label", record).text);
     return skip == nullptr ? phrase : skip;

@@ -15,6 +15,7 @@
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/failure/report/sections.hpp"
 #include "scenarios/failure/saved_options.hpp"
+#include "scenarios/failure/words.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/search/shrink/convincing.hpp"
 #include "sim/base/lines.hpp"
@@ -217,6 +218,9 @@ class ReportText {
     std::string scenario() const {
         std::string note = context_.is_shrunk ? context_.cutoff : "It hasn't been shrunk.";
         if (scenario_.size() > largest_scenario) note += " Only its beginning fits here.";
+        if (run_.explanation.names_line && scenario_ != context_.scenario_text)
+            note += fmt::format("{}Line numbers count the comments in the folder's scenario file.",
+                                note.empty() ? "" : " ");
         return (note.empty() ? "" : note + "\n\n") + fenced("text", scenario_, largest_scenario);
     }
 
@@ -252,12 +256,14 @@ class ReportText {
         const auto& entries =
             decision != nullptr && !decision->entries.empty() ? decision->entries : worst().entries;
         const raft::Index focus = entries.empty() ? raft::Index{} : entries.front().index;
-        if (run_.explanation.is_decision)
-            return section("The logs at that decision",
-                           log_table(run_, run_.explanation.cause, focus));
+        const kv::Explanation& story = run_.explanation;
+        // A server that stops may record more events in that call, of which the last is marked.
+        sim::Seq event = story.is_decision ? story.cause : event_of_failure();
+        if (has_stopped_itself(run_)) event = std::max(event, story.cause);
+        if (event == 0) return {};
         // A Raft that stops within a call can't report what that call has changed.
-        return section("The logs as last recorded before the failure",
-                       log_table(run_, event_of_failure(), focus));
+        const std::string time = time_with_six_decimals(run_.trace.records[event - 1].time);
+        return section("The logs as recorded at " + time, log_table(run_, event, focus));
     }
 
     // Returns the instructions for repeating the failure, both from the scenario in the report and

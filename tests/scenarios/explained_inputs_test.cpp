@@ -2,8 +2,11 @@
 #include <gtest/gtest.h>
 
 #include "kv/explanation/claims/requests.hpp"
+#include "kv/observe/offline.hpp"
+#include "scenarios/failure/event_formatter.hpp"
 #include "scenarios/failure/report/short_explanation.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/subcase.hpp"
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 
@@ -39,6 +42,82 @@ TEST(MarkedEvent, IsTheStaleReadThatTheSentenceDescribes) {
                                         "wait 5ms\nc1 get x via n1\nwait 100ms\n");
     EXPECT_TRUE(text.starts_with("c1's get of x returned")) << text;
     EXPECT_PRED_FORMAT2(IsSubstring, "n1 serves c1's get x", marked_line(text));
+}
+
+TEST(MarkedEvent, IsTheCopyOfAReadWhoseAnswerTheClientGot) {
+    const ExplainedRun run = explained(
+        scenario_of("nodes 3\nraft reads local\n" + deposed +
+                    "duplicate request from c1 to n1 by 15ms\ndelay reply from n1 to c1 by 30ms\n"
+                    "c1 get x via n1\nwait 100ms\n"),
+        1);
+    std::vector<sim::Seq> reads;
+    for (const sim::Record& event : run.trace.records)
+        if (has_kind(event, kv::TraceKind::read_served) && event.node == node(1))
+            reads.push_back(event.seq);
+    ASSERT_EQ(reads.size(), 2U);
+    EXPECT_EQ(run.explanation.cause, reads[0]);
+}
+
+TEST(MarkedEvent, IsTheUnsafeReadEvenIfOnlyALaterAnswerCannotBeLinearized) {
+    const ExplainedRun run = explained(
+        scenario_of("nodes 3\nclients 3\nraft reads local\nelect n1\nc1 put x 0 -> ok\n"
+                    "hold reply from n1 to c1\nc1 put x 1 via n1\nwait 50ms\n"
+                    "partition n1 | n2 n3\nelect n2\nc2 put x 2 via n2 -> ok\nrelease\n"
+                    "await c1 idle within 1s\nc3 get x via n1 -> 1\nc2 get x via n2 -> 2\n"),
+        1);
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 serves c3's get x", marked_line(short_text(run)));
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 allowed a read at index 3", run.text());
+}
+
+TEST(MarkedEvent, IsNotCalledWrongIfTheMistakeIsWhatDoesNotFollowIt) {
+    EXPECT_STREQ(heading_of(run_of("lost_append_not_resent").explanation),
+                 "where the mistake shows");
+    EXPECT_STREQ(heading_of(run_of("vote_before_persist").explanation), "the wrong decision");
+}
+
+TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
+    ExplainedRun run = explained(
+        scenario_of("nodes 3\nmutation vote_before_persist\ndisk n2 n3 slow by 50ms\nelect n1\n"),
+        1);
+    // Only the election remains, as if `--known` had excused the votes.
+    const auto is_other = [](const auto& found) { return found.id != "quorum_recount.votes"; };
+    std::erase_if(run.trace.findings, is_other);
+    raft::Findings election;
+    const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
+    for (const raft::Violation& violation : offline.findings.all())
+        if (!is_other(violation)) election.add(raft::check_of(violation), violation);
+    run.explanation = kv::explain(run.trace, {election, linearizability::Verdict{}});
+    EXPECT_PRED_FORMAT2(IsSubstring, "weren't durable when n2 and n3 sent them", run.text());
+    EXPECT_FALSE(run.explanation.is_decision) << run.explanation.gist;
+}
+
+TEST(Headline, IsTrueOfTheViolationAndNotOnlyOfItsCheck) {
+    Finding finding;
+    finding.id = "election_safety.elected_twice";
+    EXPECT_EQ(headline_of(raft::Check::election_safety, finding),
+              "A server is elected twice in one term");
+    finding.id = "election_safety.two_leaders";
+    EXPECT_EQ(headline_of(raft::Check::election_safety, finding), "Two leaders in one term");
+}
+
+TEST(KeptEntry, IsNotCalledAppended) {
+    sim::Trace trace = explained(scenario_of("nodes 3\nelect n1\n"), 1).trace;
+    const auto add = [&](kv::TraceKind kind, sim::Seq cause, std::uint64_t index) {
+        trace.records.push_back({.seq = trace.records.size() + 1,
+                                 .cause = cause,
+                                 .kind = static_cast<sim::Kind>(kind),
+                                 .node = node(3),
+                                 .peer = node(1),
+                                 .term = 1,
+                                 .a = index});
+        return trace.records.back();
+    };
+    add(kv::TraceKind::snapshot_loaded, 1, 7);
+    const sim::Record kept = add(kv::TraceKind::appended, 1, 8);
+    const sim::Record sent_later = add(kv::TraceKind::appended, 2, 9);
+    const EventFormatter formatter(trace);
+    EXPECT_EQ(formatter.describe(kept), "n3 has entry 8 (term 1) after the snapshot");
+    EXPECT_EQ(formatter.describe(sent_later), "n3 appends entry 9 (term 1)");
 }
 
 TEST(MissedAnswer, ARefusalNamesTheRoleAndTheVia) {
@@ -120,6 +199,14 @@ TEST(UnusualInput, ADuplicateIsNotBlamedOnAFaultThatMayHaveMissedIt) {
         "crash n3 n4 n5\nduplicate any from all to all 0.01%\nwait 2s\n");
     EXPECT_PRED_FORMAT2(IsSubstring, "was a duplicate", text);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "because of", text);
+}
+
+TEST(UnusualInput, ADuplicateIsNotBlamedOnARuleForAnotherMessage) {
+    const std::string text = short_text(
+        "nodes 5\nraft pre-vote off\nmutation double_count_votes\ncrash n3 n4 n5\n"
+        "duplicate request_vote_reply from all to all\n"
+        "duplicate request_vote_reply #9 from all to all\nwait 2s\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "(line 5).", text);
 }
 
 TEST(UnusualInput, AnOrdinaryMessageGetsNoSentence) {

@@ -46,8 +46,8 @@ std::string confirmations(const RepliesClaim& claim) {
         text += fmt::format("{}'s last acknowledgment had arrived {}", name_of(reply.peer),
                             earlier(reply.received));
         if (reply.asked)
-            text +=
-                fmt::format(", and answered what {} had sent {}", leader, earlier(*reply.asked));
+            text += fmt::format(", and answered what {} had sent {} before that", leader,
+                                span_text(*reply.asked - reply.received));
         text += ". ";
     }
     if (!claim.silent.is_empty())

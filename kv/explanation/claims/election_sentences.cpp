@@ -60,11 +60,13 @@ std::string sentence(const ElectedClaim& claim) {
     const bool has_majority = claim.members.is_met_by(ballots.votes);
     // A trace shows another Raft's vote for itself only once that is saved, so n1 may well have
     // counted a vote of its own that the trace lacks.
-    const char* durable = miscounted(ballots).contains(claim.leader) ? "durable " : "";
+    const bool is_own_unsaved = miscounted(ballots).contains(claim.leader);
+    const char* durable = is_own_unsaved ? "durable " : "";
     const std::string votes =
         ballots.votes.is_empty()
             ? fmt::format("without any {}votes", durable)
-            : fmt::format("with {}the {}{} of {}", has_majority ? "" : "only ", durable,
+            : fmt::format("{} {}the {}{} of {}", is_own_unsaved ? "counting" : "with",
+                          has_majority ? "" : "only ", durable,
                           plural("vote", ballots.votes.size()), list_of(ballots.votes));
     std::string text = fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader),
                                    claim.term, votes, share_of(ballots.votes, claim.members));
@@ -93,8 +95,7 @@ std::string sentence(const RivalElectionsClaim& claim) {
     const std::string elections =
         fmt::format("{}, and {}", voters_text(claim.earlier_ballots, claim.earlier_leader),
                     voters_text(claim.ballots, claim.leader));
-    if (both.is_empty())
-        return fmt::format("{}. No server voted in both elections.{}", elections, mistakes);
+    if (both.is_empty()) return fmt::format("{}.{}", elections, mistakes);
     return fmt::format(
         "{}. {} voted in both elections, although a server may vote only once per term.{}",
         elections, list_of(both), mistakes);

@@ -49,7 +49,8 @@ constexpr std::pair<ResultWord, const char*> result_forms[] = {
     {ResultWord::failed_seeing_none, "{answer}: nothing to match, because there is no such key."},
     {ResultWord::failed_seeing_value, "{answer}: the value did not match, it was {value}."},
     {ResultWord::refused, "{operation} was refused."},
-    {ResultWord::timeout, "{operation} timed out, so {node} never learned its outcome."},
+    // A client also gives up if a retry is refused, because an earlier attempt may take effect.
+    {ResultWord::timeout, "{node} gave up on {request}, and never learned its outcome."},
 };
 
 constexpr std::pair<Effect, const char*> applied_forms[] = {
@@ -61,8 +62,9 @@ constexpr std::pair<Effect, const char*> applied_forms[] = {
 };
 
 constexpr std::pair<TraceKind, const char*> event_forms[] = {
-    {TraceKind::configured, "{node} began to use the configuration \"{text}\", {entry}."},
-    {TraceKind::members, "By now, the committed configuration was \"{text}\", {entry}."},
+    // A server also reports its configuration after a restart, when it isn't new.
+    {TraceKind::configured, "{node} now used the configuration \"{text}\", {entry}."},
+    {TraceKind::members, "By now, the configuration \"{text}\", {entry}, was committed."},
     {TraceKind::transferring, "{node} began to transfer its leadership to {server}."},
     {TraceKind::role_changed, "{node} became a {role} in term {term}."},
     {TraceKind::voted, "{node} voted for {peer} in term {term}."},
@@ -155,7 +157,7 @@ const char* meaning_of(const FaultRow& fault) {
         {"restore", "The disk lost everything since its backup"},
         {"damage", "Such messages now arrived with wrong bits"},
         {"disk_slow", "Each sync now took that much longer"},
-        {"apply_slow", "Committed entries now waited that long before they were applied"},
+        {"apply_slow", "Committed commands now waited there that long before they were applied"},
         {"disk_full", "No file could grow any more"},
         {"meta_rots", "A bit flipped in one stored copy of the term and vote"},
         {"log_rots", "A bit flipped in a durable record of the log"},
@@ -164,7 +166,7 @@ const char* meaning_of(const FaultRow& fault) {
         {"file_missing", "A file vanished"},
         {"clock_step", "The clock jumped"},
         {"clock_drift", "The clock now ran at another rate than the others"},
-        {"clock_freezes", "The clock stopped, so no timer fired"},
+        {"clock_freezes", "The clock stopped, and with it the timers"},
     };
     const char* const usual =
         fault.verb == "disk" ? "The disk now reported errors" : "The fault began";
@@ -224,7 +226,7 @@ std::string sentence(const EventClaim& claim) {
     if (has_kind(record, TraceKind::leased)) return lease_sentence(record);
     if (step_kind(record) == StepKind::closing)
         return "After the last step, Whitewater returned the network to its setup, healed the "
-               "disks and the clocks, and added a final write and read for each client.";
+               "disks and the clocks, and scheduled a final write and read for each client.";
     if (has_kind(record, TraceKind::step))
         return fmt::format("Scenario step: {}.", shortened(claim.text));
     return filled_in(form_of(claim), claim);

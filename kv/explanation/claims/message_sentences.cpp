@@ -133,6 +133,8 @@ std::string fate_of(MessageKind kind, const WaitClaim::Answer& answer, NodeSet p
             return fmt::format("{} refused in the end{}", names, reason_of_refusal(answer.reason));
         case WaitClaim::Answer::Fate::granted:
             if (kind == MessageKind::request) return names + " answered";
+            // A follower also says yes to a snapshot that it ignores.
+            if (kind == MessageKind::install_snapshot) return names + " answered";
             return names + (is_replication(kind) ? " accepted at least one" : " said yes");
         case WaitClaim::Answer::Fate::answered:
             return names + " answered";
@@ -170,8 +172,9 @@ std::string requests_phrase(const WaitClaim::Requests& requests) {
         requests.kind != MessageKind::request &&
         std::any_of(requests.answers.begin(), requests.answers.end(),
                     [count](const auto& answer) { return answer.sent != count; });
+    const bool is_per_server = requests.kind != MessageKind::request && requests.answers.size() > 1;
     return fmt::format("{} {}{} times{}: {}", verb, is_uneven ? "up to " : "", count,
-                       is_uneven ? " per server" : "", outcomes);
+                       is_per_server ? " per server" : "", outcomes);
 }
 
 }  // namespace
@@ -197,8 +200,11 @@ std::string sentence(const TrafficClaim& claim) {
         return fmt::format("The slowest message on these links took {} ({}).",
                            span_text(claim.took), example);
     const char* fate = claim.fate == TrafficClaim::Fate::lost ? "lost" : "duplicated";
-    if (claim.count == 1) return fmt::format("A message was {} ({}).", fate, example);
-    return fmt::format("At least {} messages were {} (the first: {}).", claim.count, fate, example);
+    // Another fault on the same links may have hit some of them.
+    if (claim.count == 1)
+        return fmt::format("A message on these links was {} ({}).", fate, example);
+    return fmt::format("At least {} messages on these links were {} (the first: {}).", claim.count,
+                       fate, example);
 }
 
 std::string sentence(const WaitClaim& claim) {

@@ -70,9 +70,7 @@ std::string share_of(NodeSet nodes, const raft::Configuration& members) {
         return fmt::format("({} of {} old voters and {} new ones; each needs a majority)",
                            (nodes & old).size(), old.size(), share);
     const NodeSet others = nodes - voters;
-    const bool are_all_voters = members.learners().is_empty() && others.is_empty();
-    return fmt::format("({} {}{}; a majority is {})", share,
-                       plural(are_all_voters ? "server" : "voter", voters.size()),
+    return fmt::format("({} {}{}; a majority is {})", share, plural("voter", voters.size()),
                        others.is_empty() ? "" : ", not counting " + list_of(others),
                        raft::majority_of(voters));
 }

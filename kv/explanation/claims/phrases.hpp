@@ -41,7 +41,7 @@ const char* file_phrase(raft::FileId file);
 // Returns "vote", or its plural "votes" unless `count` is 1.
 std::string plural(std::string_view noun, std::uint64_t count);
 
-// Returns "(1 of 3 servers; a majority is 2)".
+// Returns "(1 of 3 voters; a majority is 2)".
 std::string share_of(NodeSet nodes, const raft::Configuration& members);
 
 // Describes the numbers in another Raft's rejection of an append, after a space: " at 4 (hint: go

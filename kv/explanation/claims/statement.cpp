@@ -178,7 +178,7 @@ std::string message_phrase(const CitedEvent& message) {
                    : fmt::format("a fetch after entry {} of term {}", event.a, raft::Term{*term});
     if (kind == append_entries_reply && !details.is_empty()) {
         if (is_refusal(details)) return "a rejection";
-        return event.a == 0 ? "a reply to a heartbeat"
+        return event.a == 0 ? "a heartbeat reply"
                             : fmt::format("an acknowledgment up to entry {}", event.a);
     }
     return fmt::format("the message \"{}\"", message.words.empty() ? spaced(raft::name_of(kind))

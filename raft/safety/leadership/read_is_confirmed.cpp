@@ -79,7 +79,8 @@ void Checkers::read_is_confirmed(const ServedRead& read) {
         return details({"no_quorum", {read.by, leader.self}, {}, read.arrived},
                        "{} served a read without a quorum: of the voters {}, {} had heard from {} "
                        "since the read arrived.{}",
-                       read.by, voters_in(leader.configuration), who, only(senders & voters),
+                       read.by, voters_in(leader.configuration), who,
+                       (senders & voters).is_empty() ? "no other" : only(senders & voters),
                        note_on_non_voters)
             .with_danger("A newer leader may have changed the value.");
     });

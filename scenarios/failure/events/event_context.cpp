@@ -55,7 +55,12 @@ inline void EventContext::follow_log(const sim::Record& record) {
     if (has_kind(record, kv::TraceKind::applied) && kv::Effect{record.label} == kv::Effect::opened)
         entries_.erase({record.a, record.term});
 
+    sim::Seq& loading = servers_[record.node.value].loading;
+    if (has_kind(record, kv::TraceKind::snapshot_loaded) && record.peer != nobody)
+        loading = record.cause;
     const bool is_append = has_kind(record, kv::TraceKind::appended);
+    if (is_append && loading != 0 && record.cause == loading)
+        subjects_.emplace_back(record.seq, Subject{record.term, record.a});
     if (!is_append && !has_kind(record, kv::TraceKind::truncated)) return;
     std::vector<Subject>& terms = servers_[record.node.value].terms;
     // `a` is the index of the appended entry, or of the first removed one. The terms that began

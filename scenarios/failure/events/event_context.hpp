@@ -20,7 +20,8 @@ class EventContext {
         sim::Seq seq = 0;  // the event whose text describes the request
         NodeId client;
     };
-    // The write that an event `persisted` ends, or the first entry that a truncation removes.
+    // The write that an event `persisted` ends, the first entry that a truncation removes, or an
+    // entry that is in a log as soon as a snapshot has been loaded.
     struct Subject {
         std::uint64_t term = 0;
         std::uint64_t index = 0;
@@ -45,6 +46,7 @@ class EventContext {
     struct Server {
         std::deque<std::pair<std::uint64_t, Subject>> writes;  // unfinished, with their tokens
         std::vector<Subject> terms;  // the first entry of each term in its log
+        sim::Seq loading = 0;        // the cause of its last load of a snapshot from another server
     };
     void follow_writes(const sim::Record& record);
     void follow_log(const sim::Record& record);

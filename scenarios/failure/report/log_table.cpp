@@ -77,7 +77,7 @@ class LogTable {
         if (!trace_.raft.empty())
             legend += "This is what each server has stored or reported; its memory may be ahead.\n";
         if (rows.find("|**") != std::string::npos)
-            legend += "An entry is bold if that server knows it to be committed.\n";
+            legend += "Bold entries are within that server's last recorded commit index.\n";
         if (rows.find("|down") != std::string::npos && !columns.empty())
             legend += "A server that is down shows the log that it had before.\n";
         return fmt::format("{}\n{}\n{}{}{}", head, separator, rows, legend.empty() ? "" : "\n",

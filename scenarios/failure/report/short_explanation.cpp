@@ -95,7 +95,9 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
     ShortExplanation explanation;
     explanation.cause = story.gist;
     for (const Finding* finding : leading_findings(findings, harm_id)) {
-        const std::string loss = capitalized(with_short_words(summary_headline(*finding, story)));
+        std::string loss = capitalized(with_short_words(summary_headline(*finding, story)));
+        // The first line of a panic may only introduce the next ones.
+        if (loss.ends_with(':')) loss.pop_back();
         const bool has_end = loss.ends_with('.') || loss.ends_with('?');
         explanation.losses.push_back(has_end ? loss : loss + ".");
         explanation.cause += remarks_after_gist(*finding, story);

@@ -44,7 +44,7 @@ std::string stderr_quote(const Finding& finding, std::string_view standard_error
 
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
     const std::string frames = top_of_go_stack(finding, standard_error);
-    if (!frames.empty()) return "The top of the stack:\n" + frames;
+    if (!frames.empty()) return "The top of the stack, without its error handling:\n" + frames;
     const std::string quote = stderr_quote(finding, standard_error);
     return quote.empty() ? "" : "From stderr.txt:\n" + quote;
 }

@@ -97,8 +97,8 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         const sim::Seq event = sentence.events.front();
         std::string words = markdown_escaped(sentence.abridged.value_or(sentence.text));
         if (&sentence == cause && run.explanation.is_decision)
-            words =
-                fmt::format("**The wrong decision**, above.{}{}", words.empty() ? "" : " ", words);
+            words = fmt::format("**{}**, above.{}{}", capitalized(heading_of(run.explanation)),
+                                words.empty() ? "" : " ", words);
         else if (&sentence == cause && !words.empty())
             words = fmt::format("**Start here** (event {}): {}", center, words);
         if (words.empty()) continue;
@@ -125,7 +125,7 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
         lines.emplace_back(
             "\nThese are the nearest events. `whitewater show` has all faults and operations.\n");
     else if (left_out > 0)
-        lines.push_back(fmt::format("\nThis leaves out {} of {} steps.\n", left_out, lines.size()));
+        lines.push_back(fmt::format("\nThe full explanation has {} more items.\n", left_out));
     return fmt::format("{}", fmt::join(lines, ""));
 }
 

@@ -331,7 +331,7 @@ std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
 std::string healing_words(Time healed, const kv::Cluster& cluster) {
     const NodeSet down = cluster.servers() - cluster.up();
     const bool is_lossy = cluster.world().network_effects().lost > 0;
-    return fmt::format("all faults were healed at {}{}{}", to_text(healed),
+    return fmt::format("all faults were healed by {}{}{}", to_text(healed),
                        is_lossy ? ", apart from the setup's network loss" : "",
                        down.is_empty() ? "" : ", with " + list_of(down) + " down at the end");
 }

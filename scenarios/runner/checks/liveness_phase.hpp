@@ -90,7 +90,7 @@ class LivenessPhase {
     std::vector<Exemption> exemptions_;
 };
 
-// Returns "all faults were healed at 2s". `liveness core`, a lost disk, or a removal may leave a
+// Returns "all faults were healed by 2s". `liveness core`, a lost disk, or a removal may leave a
 // server down, and `network loss` goes on. In these cases, it says so.
 std::string healing_words(Time healed, const kv::Cluster& cluster);
 

@@ -68,7 +68,7 @@ std::string summary_headline(const Finding& finding, const kv::Explanation& expl
         !explanation.wrong_answer.empty())
         return explanation.wrong_answer;
     if (!check || !is_stated_by_gist(finding, explanation)) return summary_opening(finding);
-    return fmt::format("{}.", headline_of(*check, finding.subcase));
+    return fmt::format("{}.", headline_of(*check, finding));
 }
 
 std::string remarks_after_gist(const Finding& finding, const kv::Explanation& explanation) {

@@ -2,6 +2,7 @@
 #include "scenarios/runner/judge/subcase.hpp"
 
 #include <array>
+#include <utility>
 
 #include "raft/safety/logged_read.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -13,6 +14,18 @@ namespace {
 
 constexpr std::array<std::string_view, 5> subcase_names = {"plain", "logged_read", "stale_read",
                                                            "lost_data", "broken_promise"};
+
+constexpr std::pair<std::string_view, std::string_view> headlines_by_id[] = {
+    {"election_safety.elected_twice", "A server is elected twice in one term"},
+    {"persisted_before_sent.acknowledgement", "A server sends an unsafe acknowledgment"},
+    {"persisted_before_sent.other_entries", "A server acknowledges entries that its disk lacks"},
+    {"quorum_recount.votes", "A leader is elected without a quorum of durable votes"},
+    {"quorum_recount.acknowledgements", "A leader commits without a quorum of durable copies"},
+    {"state_machine_safety.applied_again", "A server applies an entry twice"},
+    {"state_machine_safety.applied_with_gap", "A server skips an entry"},
+    {"state_machine_safety.applied_uncommitted", "A server applies an uncommitted entry"},
+    {"state_machine_safety.snapshot_not_committed", "A snapshot ends with an uncommitted entry"},
+};
 
 Subcase subcase_in_sentence(const Finding& finding) {
     const auto says = [&](std::string_view phrase) { return has_any(finding.sentence, {phrase}); };
@@ -42,6 +55,12 @@ std::string_view headline_of(raft::Check check, Subcase subcase) {
     if (check == raft::Check::durability) return "The entry of an answered read is lost";
     if (check == raft::Check::exactly_once) return "A read is executed twice";
     return "A read is answered before its entry is safe";
+}
+
+std::string_view headline_of(raft::Check check, const Finding& violation) {
+    for (const auto& [id, headline] : headlines_by_id)
+        if (id == violation.id) return headline;
+    return headline_of(check, violation.subcase);
 }
 
 }  // namespace whitewater::scenarios

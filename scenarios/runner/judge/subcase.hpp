@@ -17,5 +17,8 @@ Subcase stored_subcase(const Finding& finding, std::string_view name = {});
 // Returns the headline of a violation. Two checks speak of a write, but they also fail if libraft
 // loses the entry of "get x", in a run in which nobody writes.
 std::string_view headline_of(raft::Check check, Subcase subcase);
+// Returns the headline of this violation of `check`. The check's own may be false of it: if n1 wins
+// term 3 twice, that term doesn't have "two leaders".
+std::string_view headline_of(raft::Check check, const Finding& violation);
 
 }  // namespace whitewater::scenarios

@@ -21,7 +21,7 @@ using OrderedJson = nlohmann::ordered_json;
 void add_check(const scenarios::Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
     const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
-    json["title"] = is_violation ? headline_of(*check, finding.subcase) : "";
+    json["title"] = is_violation ? headline_of(*check, finding) : "";
     if (finding.id == scenarios::failed_property) json["title"] = "A property of the test failed";
     const char* severity = "";
     if (is_violation) severity = is_property(*check) ? "property" : "rule";
@@ -42,14 +42,13 @@ OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
 // Returns one step of the explanation, with the events, entries, and servers that the page
 // highlights for it. A step that violates a check gets a title, from the finding at the same event.
 OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Finding>& findings) {
-    // The title depends on the subcase, which only the finding has. The first of a step's events is
-    // its own, and the others support it.
-    scenarios::Subcase subcase{};
+    // The title depends on the ID and the subcase, which only the finding has. The first of a
+    // step's events is its own, and the others support it.
+    scenarios::Finding violation;
     for (const scenarios::Finding& finding : findings)
-        if (finding.name == step.check && finding.event == step.events.front())
-            subcase = finding.subcase;
+        if (finding.name == step.check && finding.event == step.events.front()) violation = finding;
     const auto check = raft::check_named(step.check);
-    OrderedJson json = {{"title", check ? headline_of(*check, subcase) : ""},
+    OrderedJson json = {{"title", check ? headline_of(*check, violation) : ""},
                         {"text", step.text},
                         {"events", step.events},
                         {"entries", OrderedJson::array()},

@@ -77,7 +77,8 @@ TEST(ReadIsConfirmed, NotByALearner) {
     h.configure(n1, Configuration(NodeSet::first(3), NodeSet::of(n4)));
     receive(h, n4, n1);
     after_read(h, n1);
-    EXPECT_TRUE(h.reports(Check::read_is_confirmed, {"heard from none", "from n4 don't count"}));
+    EXPECT_TRUE(
+        h.reports(Check::read_is_confirmed, {"heard from no other", "from n4 don't count"}));
 }
 
 TEST(ReadIsConfirmed, ByTheLeaderAloneOnlyIfItVotes) {
