@@ -106,7 +106,9 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 	}
 	save := ww.Save{Snapshot: d.createSnapshot(index, members, state), KeepsLog: d.keepsOnDisk}
 	if index > d.keep {
-		d.Compact(index - d.keep) // an error only says that those entries are gone
+		if index-d.keep >= must(d.FirstIndex()) {
+			check(d.Compact(index - d.keep))
+		}
 		if d.keepsOnDisk {
 			save.CompactIndex = index - d.keep
 		}

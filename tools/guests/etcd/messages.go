@@ -15,7 +15,7 @@ func (s *server) send(messages []message) {
 	for _, m := range messages {
 		to := get(m.To)
 		if to == s.id { // a response of the disk or the state machine
-			s.node.Step(m)
+			s.deliver(m)
 			continue
 		}
 		if get(m.Type) == pb.MsgSnap && s.disk.sendsLatest {
@@ -81,7 +81,18 @@ func (s *server) receive(from uint64, data []byte) {
 	if s.reportsLosses && get(m.Type) == pb.MsgSnap {
 		s.Send(from, ww.Message{Kind: ww.PlainMessage, Text: "the snapshot has arrived"})
 	}
-	s.node.Step(m) // an error only says that the message was ignored
+	s.deliver(m)
+}
+
+// deliver passes a message to the library, which may reject only a forwarded proposal, or a response
+// from a non-member. Any other rejection would look like a lost message, which Raft survives.
+func (s *server) deliver(m message) {
+	isProposal, from := get(m.Type) == pb.MsgProp, get(m.From)
+	if err := s.node.Step(m); err != nil && isProposal {
+		s.checkDroppedProposal()
+	} else if err != nil {
+		s.require(s.inner.tracker.Progress[from] == nil, "Step rejects a message from a member")
+	}
 }
 
 // label fills in the fields of `sent` that Whitewater's checks read, from the library's message.

@@ -68,42 +68,44 @@ type settings struct {
 	tickInterval, heartbeat, electionTimeout time.Duration
 	formOfChanges                            string
 
-	isRecorded       bool
-	mixesVersions    bool
-	usesGoroutine    bool
-	isAsync          bool
-	sendsBesideSave  bool
-	advancesEarly    bool
-	batchesProposals bool
-	reportsLosses    bool
-	detectsFailures  bool
-	stepsDown        bool
-	snapshotsAtOnce  bool
-	retriesReads     bool
-	callsNeedlessly  bool
+	isRecorded        bool
+	mixesVersions     bool
+	usesGoroutine     bool
+	isAsync           bool
+	sendsBesideSave   bool
+	advancesEarly     bool
+	batchesProposals  bool
+	reportsLosses     bool
+	detectsFailures   bool
+	stepsDown         bool
+	snapshotsAtOnce   bool
+	retriesReads      bool
+	callsNeedlessly   bool
+	limitsUncommitted bool
 }
 
 func settingsOf(from *ww.Start) settings {
 	return settings{
-		id:               from.ID,
-		incarnation:      from.Incarnation,
-		tickInterval:     from.HeartbeatInterval / ticksPerHeartbeat,
-		heartbeat:        from.HeartbeatInterval,
-		electionTimeout:  from.ElectionTimeoutMin,
-		formOfChanges:    from.Options["changes"],
-		isRecorded:       from.IsRecorded,
-		mixesVersions:    from.MixesVersions,
-		usesGoroutine:    from.Options["interface"] == "node",
-		isAsync:          from.Options["storage"] == "async",
-		sendsBesideSave:  from.Options["leader-sends"] == "beside-save",
-		advancesEarly:    from.Options["advance"] == "before-applying",
-		batchesProposals: from.Options["interface"] == "batching-raw-node",
-		reportsLosses:    from.Options["loss-reports"] == "on",
-		detectsFailures:  from.Options["failure-detector"] == "on",
-		stepsDown:        from.Options["step-down"] == "on",
-		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",
-		retriesReads:     from.Options["read-retries"] == "on",
-		callsNeedlessly:  from.Options["needless-calls"] == "on",
+		id:                from.ID,
+		incarnation:       from.Incarnation,
+		tickInterval:      from.HeartbeatInterval / ticksPerHeartbeat,
+		heartbeat:         from.HeartbeatInterval,
+		electionTimeout:   from.ElectionTimeoutMin,
+		formOfChanges:     from.Options["changes"],
+		isRecorded:        from.IsRecorded,
+		mixesVersions:     from.MixesVersions,
+		usesGoroutine:     from.Options["interface"] == "node",
+		isAsync:           from.Options["storage"] == "async",
+		sendsBesideSave:   from.Options["leader-sends"] == "beside-save",
+		advancesEarly:     from.Options["advance"] == "before-applying",
+		batchesProposals:  from.Options["interface"] == "batching-raw-node",
+		reportsLosses:     from.Options["loss-reports"] == "on",
+		detectsFailures:   from.Options["failure-detector"] == "on",
+		stepsDown:         from.Options["step-down"] == "on",
+		snapshotsAtOnce:   from.Options["snapshot-after-change"] == "at-once",
+		retriesReads:      from.Options["read-retries"] == "on",
+		callsNeedlessly:   from.Options["needless-calls"] == "on",
+		limitsUncommitted: from.Options["uncommitted-bytes"] != "0",
 	}
 }
 

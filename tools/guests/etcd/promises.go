@@ -28,7 +28,9 @@ func (s *server) checkReady(ready *raft.Ready) {
 	s.require(s.idleReadys < mostIdleReadys, "Ready repeats without end")
 
 	if !raft.IsEmptySnap(ready.Snapshot) {
-		s.handedOut = get(ready.Snapshot.Metadata.Index)
+		index := get(ready.Snapshot.Metadata.Index)
+		s.require(index > s.handedOut, "a Snapshot is no newer than CommittedEntries")
+		s.handedOut = index
 	}
 	for _, e := range ready.CommittedEntries {
 		s.handedOut++
@@ -61,6 +63,20 @@ func (s *server) checkRecipients(messages []message) {
 	for _, m := range messages {
 		s.require(get(m.To) != s.id, "a Ready has a message to its own server")
 	}
+}
+
+// checkDroppedProposal checks that the library had a reason to drop a proposal. Otherwise, the
+// client's retry would hide the mistake. A leader has three: it is removed, it transfers its
+// leadership, or it has reached MaxUncommittedEntriesSize, which takes an unapplied entry.
+func (s *server) checkDroppedProposal() {
+	status := s.node.BasicStatus()
+	if status.RaftState != raft.StateLeader || s.inner.tracker.Progress[s.id] == nil {
+		return
+	}
+	isAllSaved := !s.awaitsAdvance && len(s.disk.writes) == 0 && !s.node.HasReady()
+	isAllApplied := isAllSaved && status.Applied == must(s.disk.LastIndex())
+	s.require(status.LeadTransferee != raft.None || s.limitsUncommitted && !isAllApplied,
+		"a leader drops a proposal without a reason")
 }
 
 // checkStepDown checks that a leader has obeyed StepDownOnRemoval. Otherwise, Whitewater would

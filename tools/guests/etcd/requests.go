@@ -23,6 +23,7 @@ func (s *server) propose(id uint64, command []byte) {
 		s.proposals.entries = append(s.proposals.entries, field(&pb.Entry{Data: command}))
 		s.proposals.ids = append(s.proposals.ids, id)
 	} else if s.node.Propose(command) != nil {
+		s.checkDroppedProposal()
 		s.Refuse(id, s.soft.Lead)
 	}
 }
@@ -33,6 +34,7 @@ func (s *server) proposeBatch() {
 	}
 	m := &pb.Message{Type: set(pb.MsgProp), From: set(s.id), Entries: s.proposals.entries}
 	if s.node.Step(field(m)) != nil {
+		s.checkDroppedProposal()
 		for _, id := range s.proposals.ids {
 			s.Refuse(id, s.soft.Lead)
 		}

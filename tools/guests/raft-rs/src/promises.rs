@@ -48,6 +48,17 @@ pub fn check_applied(node: &RawNode<Store>, applied: u64) {
     require(node.status().applied == applied, "the applied index differs from what was applied");
 }
 
+/// Checks that a Ready's entries follow each other, and its snapshot if it has one. The disk numbers
+/// entries by their positions, and so would repair a wrong index.
+pub fn check_entries(ready: &Ready) {
+    let indexes = || ready.entries().iter().map(|entry| entry.index);
+    let first = match ready.snapshot().get_metadata().index {
+        0 => indexes().next().unwrap_or_default(),
+        last_in_snapshot => last_in_snapshot + 1,
+    };
+    require(indexes().zip(first..).all(|(index, next)| index == next), "entries have a gap");
+}
+
 /// Delivers a tick, and checks its result: after false, an application may skip `has_ready`.
 pub fn tick(node: &mut RawNode<Store>) {
     let outputs = |node: &RawNode<Store>| (node.raft.msgs.len(), node.raft.soft_state());

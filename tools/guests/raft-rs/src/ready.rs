@@ -27,6 +27,7 @@ impl Adapter {
     fn begin_ready(&mut self) {
         let mut ready = self.node.ready();
         self.announced.follow(&ready);
+        promises::check_entries(&ready);
         if ready.ss().is_some() && self.leads() {
             self.settings.newer.set_on_leader(&mut self.node.raft);
         }

@@ -11,8 +11,21 @@ impl Adapter {
     pub fn propose(&mut self, id: RequestId, command: Vec<u8>) {
         let may_ask = self.leads() || self.settings.forwards || version::CAN_DISABLE_FORWARDING;
         if !may_ask || self.node.propose(Vec::new(), command).is_err() {
+            self.check_dropped_proposal();
             whitewater::refuse(id, self.leader());
         }
+    }
+
+    /// Checks that the library had a reason to drop a proposal. Otherwise, the client's retry would
+    /// hide the mistake. A leader has three: it is removed, it transfers its leadership, or it has
+    /// reached `max_uncommitted_size`, which takes an unapplied entry.
+    pub fn check_dropped_proposal(&self) {
+        let raft = &self.node.raft;
+        let may_be_full =
+            self.settings.limits_uncommitted && self.applied < raft.raft_log.last_index();
+        let has_reason =
+            raft.prs().get(raft.id).is_none() || raft.lead_transferee.is_some() || may_be_full;
+        require(!self.leads() || has_reason, "a leader drops a proposal without a reason");
     }
 
     /// Asks the library for a read index. The library silently drops the read if there is no
@@ -50,6 +63,8 @@ impl Adapter {
     pub fn serve_reads(&mut self, reads: Vec<ReadState>) {
         for ReadState { index, request_ctx } in reads {
             let id = u64::from_le_bytes(*request_ctx.first_chunk().expect("it is a context"));
+            let is_own = request_ctx.ends_with(&self.node.raft.id.to_le_bytes());
+            require(is_own, "a ReadState answers the request of another server");
             if request_ctx == self.context(id) {
                 self.open_read.take_if(|open| *open == id);
                 whitewater::serve_read(id, index);

@@ -11,10 +11,13 @@ use raft::eraftpb::{Message, MessageType::*};
 use whitewater::MessageKind;
 
 use crate::adapter::{Adapter, Deadlines};
+use crate::promises::require;
 
 impl Adapter {
     pub fn send(&mut self, messages: Vec<Message>) {
         for message in &messages {
+            // Whitewater would deliver such a message, but a real transport would drop it.
+            require(message.to != self.node.raft.id, "a Ready has a message to its own server");
             whitewater::send(message.to, labelled(message));
             let deadline = || self.now + self.settings.election_timeout;
             let Deadlines { answers, receipts } = &mut self.deadlines;
@@ -39,7 +42,15 @@ impl Adapter {
             let kind = MessageKind::Plain;
             whitewater::send(from, whitewater::Message { kind, text, ..Default::default() });
         }
-        let _ = self.node.step(message); // an error only says that the message was ignored
+        // A wrong rejection would look like a lost message, which Raft survives.
+        match (message.msg_type, self.node.step(message)) {
+            (_, Ok(())) => {}
+            (MsgPropose, Err(_)) => self.check_dropped_proposal(),
+            (_, Err(_)) => {
+                let is_member = self.node.raft.prs().get(from).is_some();
+                require(!is_member, "step rejects a message from a member");
+            }
+        }
     }
 
     /// Acts on the deadlines that have passed. A transport that notices no losses takes each
