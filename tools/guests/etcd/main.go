@@ -47,6 +47,8 @@ type server struct {
 	soft          raft.SoftState // of the latest Ready
 	retries       []retry        // the earliest is first
 
+	hasUnreportedWin bool // the library has won an election since the latest Ready
+
 	handedOut     uint64 // the index of the last committed entry or snapshot in a Ready
 	idleReadys    int    // since the latest event, durable write, or committed entry
 	applyingBytes uint64 // the limit for the committed entries of one Ready
@@ -129,6 +131,7 @@ func (s *server) Step(e ww.Event) {
 		s.callNeedlessly()
 	}
 	s.work()
+	s.noteVictory()
 	if e.Kind == ww.Tick && !s.isAheadOfReady() {
 		s.checkAnnounced()
 	}

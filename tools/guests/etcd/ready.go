@@ -41,6 +41,7 @@ func (s *server) handleReady() {
 	ready := s.node.Ready()
 	s.logReady(&ready)
 	s.checkReady(&ready)
+	s.reportBriefLeadership(&ready)
 	if ready.SoftState != nil {
 		s.soft = *ready.SoftState
 	}

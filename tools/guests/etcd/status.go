@@ -58,6 +58,28 @@ func (s *server) Status() ww.Status {
 	return *status
 }
 
+// noteVictory remembers an election that the library has won since the latest Ready.
+func (s *server) noteVictory() {
+	if *s.inner.state == raft.StateLeader && !s.leads() {
+		s.hasUnreportedWin = s.hasUnreportedWin || get(s.node.BasicStatus().Term) == s.disk.term
+	}
+}
+
+// reportBriefLeadership reports a leadership that no Ready shows. Say n1 gets its last vote for
+// term 3 and then a message of term 4, both before its next Ready. That Ready calls n1 a follower,
+// but still has the entry and the appends of term 3. Call this before anything of it takes effect.
+func (s *server) reportBriefLeadership(ready *raft.Ready) {
+	if !s.hasUnreportedWin {
+		return
+	}
+	s.hasUnreportedWin = false
+	if *s.inner.state != raft.StateLeader || !s.disk.hasTermOf(ready.HardState) {
+		status := s.Status()
+		status.Role, status.Leader, status.VotesReceived = ww.Leader, s.id, nil
+		s.Report(status)
+	}
+}
+
 // noteProgress copies a leader's match indexes or a candidate's votes, which no Ready contains.
 func (s *server) noteProgress() {
 	switch s.soft.RaftState {

@@ -105,7 +105,13 @@ impl Server for Adapter {
         self.use_priority();
         self.count_idle_ticks();
         while let Some(event) = self.mailbox.pop_front() {
+            let victory = status::of_new_leader(self);
             self.handle(event);
+            // Say n1 gets its last vote for term 3, and then a message of term 4. No later status
+            // shows that it has led, although its Ready has the entry and the appends of term 3.
+            if let Some(status) = victory.filter(|_| !self.leads()) {
+                whitewater::report(&status);
+            }
         }
         self.tick_if_due();
         store::finish_fetches(&mut self.node, self.now);

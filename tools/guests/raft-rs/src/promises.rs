@@ -4,7 +4,7 @@
 //! what the Readies have told them, so this file checks that both agree.
 
 use raft::eraftpb::HardState;
-use raft::{RawNode, Ready, SoftState};
+use raft::{RawNode, Ready, SoftState, StateRole};
 
 use crate::store::Store;
 
@@ -33,6 +33,10 @@ impl Announced {
         if let Some(hard) = ready.hs() {
             self.hard = hard.clone();
         }
+    }
+
+    pub fn is_candidate_in(&self, term: u64) -> bool {
+        self.soft.raft_state == StateRole::Candidate && self.hard.term == term
     }
 
     /// Checks that the Readies have told everything. Call it only if the library has no Ready.

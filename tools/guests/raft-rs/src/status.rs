@@ -5,6 +5,12 @@ use whitewater::{Member, Role, Status};
 
 use crate::adapter::Adapter;
 
+/// Returns the status if the server has won an election since its latest Ready.
+pub fn of_new_leader(adapter: &Adapter) -> Option<Status> {
+    let is_new = adapter.announced.is_candidate_in(adapter.node.raft.term);
+    (adapter.leads() && is_new).then(|| of(adapter))
+}
+
 pub fn of(adapter: &Adapter) -> Status {
     let Adapter { node, members, .. } = adapter;
     let raft::Status { id, hs, ss, progress, .. } = node.status();
