@@ -24,6 +24,7 @@ type disk struct {
 	keep           uint64
 	keepsOnDisk    bool
 	blocks         bool
+	publishesEarly bool // the copy also has the writes that have only begun
 	sendsLatest    bool // the transport replaces each snapshot by the applied state
 
 	// As of the latest write that has begun.
@@ -70,6 +71,9 @@ func (d *disk) begin(w *write) (isDone bool) {
 		}
 		d.save(save)
 	}
+	if d.publishesEarly {
+		d.publish(w)
+	}
 
 	// A write without data waits, too: its messages may rely on earlier ones.
 	if w.mustSync && !d.blocks {
@@ -86,7 +90,7 @@ func (d *disk) hasDurableWrite() bool {
 	return len(d.writes) > 0 && d.writes[0].awaited <= d.durable
 }
 
-// publish lets the library read a write that has ended.
+// publish lets the library read a write.
 func (d *disk) publish(w *write) {
 	if w.hasSnapshot() {
 		d.applySnapshot(w.snapshot)

@@ -14,16 +14,17 @@ import (
 // load builds the library's storage from what has survived on the simulated disk.
 func load(harness *ww.Harness, from *ww.Start) *disk {
 	d := &disk{
-		MemoryStorage: raft.NewMemoryStorage(),
-		harness:       harness,
-		keep:          from.Keep,
-		keepsOnDisk:   from.Options["keep-in"] == "disk",
-		blocks:        from.Options["storage"] == "blocking",
-		sendsLatest:   from.Options["sent-snapshot"] == "latest",
-		initialIndex:  from.Snapshot.Index,
-		term:          from.Term,
-		vote:          from.VotedFor,
-		snapshotIndex: from.Snapshot.Index,
+		MemoryStorage:  raft.NewMemoryStorage(),
+		harness:        harness,
+		keep:           from.Keep,
+		keepsOnDisk:    from.Options["keep-in"] == "disk",
+		blocks:         from.Options["storage"] == "blocking",
+		publishesEarly: from.Options["readable"] == "before-sync",
+		sendsLatest:    from.Options["sent-snapshot"] == "latest",
+		initialIndex:   from.Snapshot.Index,
+		term:           from.Term,
+		vote:           from.VotedFor,
+		snapshotIndex:  from.Snapshot.Index,
 	}
 	if commit, ok := from.Keys[commitKey]; ok {
 		d.commit = binary.LittleEndian.Uint64(commit)

@@ -34,7 +34,8 @@ type server struct {
 
 	now, nextTick, alarm time.Duration
 	peers                [maxID + 1]peer
-	encoded              []byte // the latest message, whose memory the next one uses
+	lateReports          []lateReport // the earliest is first
+	encoded              []byte       // the latest message, whose memory the next one uses
 
 	ready         raft.Ready    // the latest one, which Advance needs before version 3.6
 	awaitsAdvance bool          // the library returns no Ready until the previous one is done
@@ -105,6 +106,9 @@ func (s *server) beginEvent(now time.Duration) {
 }
 
 func (s *server) Step(e ww.Event) {
+	if s.gathersEvents && e.Kind != ww.Tick {
+		s.gatherEventsFrom(e.Now)
+	}
 	s.beginEvent(e.Now)
 	s.catchUp()
 	switch e.Kind {

@@ -21,6 +21,10 @@ var options = []ww.Option{
 	// With blocking, the whole server waits for a save. With background, the library takes events
 	// meanwhile, but returns no new Ready. With async, saves overlap (AsyncStorageWrites).
 	{Name: "storage", Values: "blocking background async"},
+	// Whether the library can read a write from its Storage before that write is durable.
+	{Name: "readable", Values: "after-sync before-sync"},
+	// Whether the application takes a Ready after each event, or first gathers further events.
+	{Name: "batches", Values: "off on"},
 	// Whether a leader sends entries while it saves them (§10.2.1). With `storage async`, it always
 	// does.
 	{Name: "leader-sends", Values: "beside-save after-save"},
@@ -42,6 +46,8 @@ var options = []ww.Option{
 
 	// Whether the transport notices losses, and reports unreachable servers and failed snapshots.
 	{Name: "loss-reports", Values: "on off"},
+	// Whether those reports, and that of a delivered snapshot, come an election timeout later.
+	{Name: "send-reports", Values: "prompt late"},
 	// Whether a follower calls ForgetLeader if its leader is silent, and Campaign if it is removed.
 	{Name: "failure-detector", Values: "off on"},
 
@@ -75,7 +81,9 @@ type settings struct {
 	sendsBesideSave   bool
 	advancesEarly     bool
 	batchesProposals  bool
+	gathersEvents     bool
 	reportsLosses     bool
+	reportsLate       bool
 	detectsFailures   bool
 	stepsDown         bool
 	snapshotsAtOnce   bool
@@ -99,6 +107,8 @@ func settingsOf(from *ww.Start) settings {
 		sendsBesideSave:   from.Options["leader-sends"] == "beside-save",
 		advancesEarly:     from.Options["advance"] == "before-applying",
 		batchesProposals:  from.Options["interface"] == "batching-raw-node",
+		gathersEvents:     from.Options["batches"] == "on",
+		reportsLate:       from.Options["send-reports"] == "late",
 		reportsLosses:     from.Options["loss-reports"] == "on",
 		detectsFailures:   from.Options["failure-detector"] == "on",
 		stepsDown:         from.Options["step-down"] == "on",

@@ -38,7 +38,7 @@ func (s *server) awaitAnswer(id uint64, kind ww.MessageKind) {
 		s.reportSnapshot(id, raft.SnapshotFinish)
 	case kind == ww.AppendEntries && s.reportsLosses:
 		if s.hasPassed(peer.answerDeadline) {
-			s.node.ReportUnreachable(id)
+			s.reportSend(func() { s.node.ReportUnreachable(id) })
 			peer.answerDeadline = 0
 		}
 		if peer.answerDeadline == 0 {
@@ -57,7 +57,28 @@ func (s *server) reportLostSnapshots() {
 
 func (s *server) reportSnapshot(id uint64, status raft.SnapshotStatus) {
 	s.peers[id].receiptDeadline = 0
-	s.node.ReportSnapshot(id, status)
+	s.reportSend(func() { s.node.ReportSnapshot(id, status) })
+}
+
+// lateReport tells the library how a send has ended. By then, the peer may have answered, or may be
+// waiting for another snapshot.
+type lateReport struct {
+	call func()
+	due  time.Duration
+}
+
+func (s *server) reportSend(call func()) {
+	if s.reportsLate {
+		s.lateReports = append(s.lateReports, lateReport{call, s.now + s.electionTimeout})
+	} else {
+		call()
+	}
+}
+
+func (s *server) makeLateReports() {
+	for len(s.lateReports) > 0 && s.hasPassed(s.lateReports[0].due) {
+		takeFirst(&s.lateReports).call()
+	}
 }
 
 func (s *server) hasPassed(deadline time.Duration) bool {

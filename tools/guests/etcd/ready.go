@@ -2,7 +2,10 @@
 
 package main
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // work handles Readys, finished writes, and batches that are due, until none is left.
 func (s *server) work() {
@@ -18,6 +21,15 @@ func (s *server) work() {
 		default:
 			return
 		}
+	}
+}
+
+// gatherEventsFrom postpones all work for a quarter of a tick. The library gets the events of that
+// time before it hears of a finished save, and sums them up in one Ready. If the clock is frozen,
+// that time would never pass, so it postpones nothing.
+func (s *server) gatherEventsFrom(now time.Duration) {
+	if now > s.now && s.busyUntil <= s.now {
+		s.busyUntil = now + s.tickInterval/4
 	}
 }
 
@@ -75,7 +87,9 @@ func (s *server) save(w write) {
 }
 
 func (s *server) afterSave(w write) {
-	s.disk.publish(&w)
+	if !s.disk.publishesEarly {
+		s.disk.publish(&w)
+	}
 	if w.hasSnapshot() {
 		s.restore(w.snapshot)
 	}

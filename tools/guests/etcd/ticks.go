@@ -38,6 +38,7 @@ func (s *server) tick() {
 	s.proposeBatch()
 	s.leaveJointConfiguration()
 	s.reportLostSnapshots()
+	s.makeLateReports()
 	s.forgetSilentLeader()
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 
 use raft::eraftpb::{Entry, Message, Snapshot};
-use raft::{RawNode, Ready, StateRole};
+use raft::{RawNode, Ready, SnapshotStatus, StateRole};
 use whitewater::disk::SaveId;
 use whitewater::{Event, Member, RequestId, Start};
 
@@ -22,10 +22,13 @@ pub struct Adapter {
     /// The Ready whose save the adapter waits for, unless the option `ready` is `async`. The
     /// library must get no input meanwhile.
     pub unfinished: Option<Ready>,
-    /// The time until which the application does nothing, because of the operation `delay-ready`.
+    /// The time until which the application does nothing, because it gathers events, or because of
+    /// the operation `delay-ready`.
     pub busy_until: Option<Instant>,
     /// The events that have arrived while `unfinished` is being saved, or the application is busy.
     pub mailbox: VecDeque<Event>,
+    /// The entries for the next `MsgPropose`, each with the client's request if it has one.
+    pub proposals: Vec<(Option<RequestId>, Entry)>,
     pub writes: VecDeque<Write>,
     pub batches: VecDeque<Batch>,
     pub applied: u64,
@@ -68,6 +71,14 @@ pub struct Deadlines {
     pub answers: BTreeMap<u64, Instant>,
     /// By server, the time by which it must confirm a snapshot. It does so with an empty message.
     pub receipts: BTreeMap<u64, Instant>,
+    /// The reports of the option `send-reports late`, each with its time and its server.
+    pub late_reports: VecDeque<(Instant, u64, SendReport)>,
+}
+
+/// The way in which a send has ended.
+pub enum SendReport {
+    Unreachable,
+    Snapshot(SnapshotStatus),
 }
 
 /// The schedule of the library's ticks.

@@ -74,6 +74,7 @@ impl Server for Adapter {
             unfinished: None,
             busy_until: None,
             mailbox: VecDeque::new(),
+            proposals: Vec::new(),
             writes: VecDeque::new(),
             batches: VecDeque::new(),
             applied: config.applied,
@@ -87,8 +88,12 @@ impl Server for Adapter {
     }
 
     fn step(&mut self, event: Event) {
-        self.now = Instant::now();
+        let previous = std::mem::replace(&mut self.now, Instant::now());
         let has_saved = matches!(event, Event::Saved(_));
+        // While the clock is frozen, the time for gathering would never pass.
+        if self.now > previous && self.gathers_after(&event) {
+            self.busy_until.get_or_insert(self.now + self.ticks.length / 4);
+        }
         if !matches!(event, Event::Saved(_) | Event::Tick) {
             self.mailbox.push_back(event);
         }
@@ -96,7 +101,8 @@ impl Server for Adapter {
         if self.busy_until.is_some() {
             return;
         }
-        if has_saved || was_busy {
+        let may_have_saved = has_saved || was_busy;
+        if may_have_saved && !self.settings.steps_before_persist {
             self.finish_writes();
         }
         if self.unfinished.is_some() {
@@ -104,16 +110,11 @@ impl Server for Adapter {
         }
         self.use_priority();
         self.count_idle_ticks();
-        while let Some(event) = self.mailbox.pop_front() {
-            let victory = status::of_new_leader(self);
-            self.handle(event);
-            // Say n1 gets its last vote for term 3, and then a message of term 4. No later status
-            // shows that it has led, although its Ready has the entry and the appends of term 3.
-            if let Some(status) = victory.filter(|_| !self.leads()) {
-                whitewater::report(&status);
-            }
-        }
+        self.empty_mailbox();
         self.tick_if_due();
+        if may_have_saved && self.settings.steps_before_persist {
+            self.finish_writes();
+        }
         store::finish_fetches(&mut self.node, self.now);
         self.work();
         self.set_alarm();
@@ -125,6 +126,31 @@ impl Server for Adapter {
 }
 
 impl Adapter {
+    /// Returns true if the application waits a moment for further events.
+    fn gathers_after(&self, event: &Event) -> bool {
+        match event {
+            Event::Tick => false,
+            Event::Saved(_) => self.settings.steps_before_persist,
+            _ => self.settings.gathers_events && self.unfinished.is_none(),
+        }
+    }
+
+    fn empty_mailbox(&mut self) {
+        while let Some(event) = self.mailbox.pop_front() {
+            if !matches!(event, Event::Propose { .. } | Event::ChangeStep { .. }) {
+                self.propose_batch();
+            }
+            let victory = status::of_new_leader(self);
+            self.handle(event);
+            // Say n1 gets its last vote for term 3, and then a message of term 4. No later status
+            // shows that it has led, although its Ready has the entry and the appends of term 3.
+            if let Some(status) = victory.filter(|_| !self.leads()) {
+                whitewater::report(&status);
+            }
+        }
+        self.propose_batch();
+    }
+
     fn handle(&mut self, event: Event) {
         match event {
             Event::Message { from, data } => self.receive(from, data),

@@ -21,14 +21,25 @@ impl Adapter {
         let _ = match changes[..] {
             [ConfChangeSingle { change_type, node_id, .. }] if self.settings.prefers_v1 => {
                 let change = ConfChange { change_type, node_id, ..Default::default() };
+                if self.settings.batches_proposals {
+                    return self.add_to_batch(EntryType::EntryConfChange, &change);
+                }
                 self.node.propose_conf_change(Vec::new(), change)
             }
             _ => {
                 let (transition, changes) = (self.settings.transition, changes.into());
                 let change = ConfChangeV2 { transition, changes, ..Default::default() };
+                if self.settings.batches_proposals {
+                    return self.add_to_batch(EntryType::EntryConfChangeV2, &change);
+                }
                 self.node.propose_conf_change(Vec::new(), change)
             }
         };
+    }
+
+    fn add_to_batch(&mut self, entry_type: EntryType, change: &impl protobuf::Message) {
+        let data = change.write_to_bytes().expect("it has no required field").into();
+        self.proposals.push((None, Entry { entry_type, data, ..Default::default() }));
     }
 
     /// Proposes the empty change that ends a joint configuration, unless the library has done so.

@@ -15,6 +15,12 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "ready", values: &["sync", "sync-each", "async"] },
     // Whether `ready async` reports each durable Ready, or only the last of several, as TiKV does.
     Switch { name: "persist-reports", values: &["each", "last"] },
+    // Whether `ready async` reports a durable Ready before the events that wait, or after them.
+    Switch { name: "persist-order", values: &["before-events", "after-events"] },
+    // Whether the application gathers further events before it passes one on.
+    Switch { name: "batches", values: &["off", "on"] },
+    // Whether proposals that wait together, including a change of members, share one message.
+    Switch { name: "proposals", values: &["single", "batched"] },
     // Whether the store reads committed entries in the background (`on_entries_fetched`). With
     // `queued`, such a read also waits while the state machine is slow.
     #[cfg(not(feature = "raft06"))]
@@ -23,6 +29,8 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "forwarding", values: &["off", "on"] },
     // Whether the transport notices losses, and reports unreachable servers and failed snapshots.
     Switch { name: "loss-reports", values: &["on", "off"] },
+    // Whether those reports, and that of a delivered snapshot, come an election timeout later.
+    Switch { name: "send-reports", values: &["prompt", "late"] },
     // Whether the operation `request-snapshot` reaches the library.
     Switch { name: "snapshot-requests", values: &["off", "on"] },
     // `ConfChangeV2` with one of its three transitions, or `ConfChange` where that is possible.
@@ -60,11 +68,15 @@ pub struct Settings {
     /// This server's election priority, or `None` if all priorities are equal.
     pub priority: Option<i64>,
     pub reports_each_ready: bool,
+    pub steps_before_persist: bool,
+    pub gathers_events: bool,
+    pub batches_proposals: bool,
     pub trusts_auto_leave: bool,
     pub batches_appends: bool,
     pub limits_uncommitted: bool,
     pub forwards: bool,
     pub reports_losses: bool,
+    pub reports_late: bool,
     pub requests_snapshots: bool,
     pub steps_down: bool,
     pub prefers_v1: bool,
@@ -84,11 +96,16 @@ impl Settings {
             },
             priority: (start.option("priorities") == "mixed").then(|| priority(start.id)),
             reports_each_ready: start.option("persist-reports") == "each",
+            steps_before_persist: start.option("ready") == "async"
+                && start.option("persist-order") == "after-events",
+            gathers_events: start.option("batches") == "on",
+            batches_proposals: start.option("proposals") == "batched",
             trusts_auto_leave: start.option("auto-leave") == "trusted",
             batches_appends: start.option("batch-append") == "on",
             limits_uncommitted: start.option("uncommitted-bytes") != "unlimited",
             forwards: start.option("forwarding") == "on",
             reports_losses: start.option("loss-reports") == "on",
+            reports_late: start.option("send-reports") == "late",
             requests_snapshots: start.option("snapshot-requests") == "on",
             steps_down: start.option("step-down") == "on",
             prefers_v1: start.option("changes") == "v1",

@@ -1,6 +1,7 @@
 //! Passes the clients' commands and reads to the library.
 
 use raft::ReadState;
+use raft::eraftpb::{Entry, Message, MessageType::MsgPropose};
 use whitewater::RequestId;
 
 use crate::adapter::Adapter;
@@ -10,9 +11,27 @@ use crate::version;
 impl Adapter {
     pub fn propose(&mut self, id: RequestId, command: Vec<u8>) {
         let may_ask = self.leads() || self.settings.forwards || version::CAN_DISABLE_FORWARDING;
-        if !may_ask || self.node.propose(Vec::new(), command).is_err() {
+        if may_ask && self.settings.batches_proposals {
+            self.proposals.push((Some(id), Entry { data: command.into(), ..Default::default() }));
+        } else if !may_ask || self.node.propose(Vec::new(), command).is_err() {
             self.check_dropped_proposal();
             whitewater::refuse(id, self.leader());
+        }
+    }
+
+    /// Passes the waiting proposals to the library as one message.
+    pub fn propose_batch(&mut self) {
+        if self.proposals.is_empty() {
+            return;
+        }
+        let (ids, entries): (Vec<_>, Vec<_>) = self.proposals.drain(..).unzip();
+        let (from, entries) = (self.node.raft.id, entries.into());
+        let batch = Message { msg_type: MsgPropose, from, entries, ..Default::default() };
+        if self.node.step(batch).is_err() {
+            self.check_dropped_proposal();
+            for id in ids.into_iter().flatten() {
+                whitewater::refuse(id, self.leader());
+            }
         }
     }
 

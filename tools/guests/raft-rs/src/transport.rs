@@ -10,7 +10,7 @@ use raft::SnapshotStatus;
 use raft::eraftpb::{Message, MessageType::*};
 use whitewater::MessageKind;
 
-use crate::adapter::{Adapter, Deadlines};
+use crate::adapter::{Adapter, Deadlines, SendReport};
 use crate::promises::require;
 
 impl Adapter {
@@ -20,7 +20,7 @@ impl Adapter {
             require(message.to != self.node.raft.id, "a Ready has a message to its own server");
             whitewater::send(message.to, labelled(message));
             let deadline = || self.now + self.settings.election_timeout;
-            let Deadlines { answers, receipts } = &mut self.deadlines;
+            let Deadlines { answers, receipts, .. } = &mut self.deadlines;
             match (message.msg_type, self.settings.reports_losses) {
                 (MsgHeartbeat, true) => _ = answers.entry(message.to).or_insert_with(deadline),
                 (MsgSnapshot, true) => _ = receipts.insert(message.to, deadline()),
@@ -34,7 +34,7 @@ impl Adapter {
         self.deadlines.answers.remove(&from);
         if data.is_empty() {
             self.deadlines.receipts.remove(&from);
-            return self.node.report_snapshot(from, SnapshotStatus::Finish);
+            return self.report(from, SendReport::Snapshot(SnapshotStatus::Finish));
         }
         let message = Message::parse_from_carllerche_bytes(&data.into()).expect("it is intact");
         if message.msg_type == MsgSnapshot && self.settings.reports_losses {
@@ -57,12 +57,33 @@ impl Adapter {
     /// snapshot for delivered. If it was lost, the follower rejects the next append.
     pub fn report_deliveries(&mut self) {
         while let Some(id) = take_overdue(&mut self.deadlines.answers, self.now) {
-            self.node.report_unreachable(id);
+            self.report(id, SendReport::Unreachable);
         }
         while let Some(id) = take_overdue(&mut self.deadlines.receipts, self.now) {
             let is_lost = self.settings.reports_losses;
             let status = if is_lost { SnapshotStatus::Failure } else { SnapshotStatus::Finish };
-            self.node.report_snapshot(id, status);
+            self.report(id, SendReport::Snapshot(status));
+        }
+        while self.deadlines.late_reports.front().is_some_and(|late| late.0 <= self.now) {
+            let (_, id, report) = self.deadlines.late_reports.pop_front().expect("one is due");
+            self.report_now(id, report);
+        }
+    }
+
+    /// Tells the library how a send has ended. By the time of a late report, the server may have
+    /// answered, or may be waiting for another snapshot.
+    fn report(&mut self, id: u64, report: SendReport) {
+        if !self.settings.reports_late {
+            return self.report_now(id, report);
+        }
+        let due = self.now + self.settings.election_timeout;
+        self.deadlines.late_reports.push_back((due, id, report));
+    }
+
+    fn report_now(&mut self, id: u64, report: SendReport) {
+        match report {
+            SendReport::Unreachable => self.node.report_unreachable(id),
+            SendReport::Snapshot(status) => self.node.report_snapshot(id, status),
         }
     }
 }
