@@ -11,6 +11,7 @@
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/storm.hpp"
 
 namespace whitewater::scenarios {
 
@@ -251,8 +252,9 @@ void ignore_known(RunResult& result, const std::set<std::string>& known) {
 }
 
 bool is_inconclusive(const RunResult& result) {
-    return was_ended_by_known(result) ||
-           (!result.findings.empty() && result.findings.front().id == inapplicable_step);
+    if (result.findings.empty()) return false;
+    const std::string& id = result.findings.front().id;
+    return id == ended_by_known || id == ended_by_storm || id == inapplicable_step;
 }
 
 bool was_ended_by_known(const RunResult& result) {

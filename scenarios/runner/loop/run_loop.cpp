@@ -8,6 +8,7 @@
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/runner/judge/storm.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -136,6 +137,7 @@ void RunLoop::run_to_the_end() {
     const bool is_intact =
         !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
     if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
+    if (was_ended_by_storm(result_)) return;
     if (result_.findings.empty() || is_inconclusive(result_)) return check_liveness();
     const Finding& failure = result_.findings.front();
     const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
@@ -200,13 +202,33 @@ bool RunLoop::has_reached_limit() {
     return true;
 }
 
+// Returns true if a random scenario has become a storm, and says so in the result.
+bool RunLoop::is_storm() {
+    const std::uint64_t events = cluster_.world().recorder().last();
+    if (events < fewest_events_of_storm || !scenario_.source.is_random) [[likely]]
+        return false;
+    if (was_ended_by_storm(result_)) return true;
+    const Time now = cluster_.world().now();
+    const auto heartbeats = static_cast<std::uint64_t>(now.us / scenario_.setup.raft.heartbeat.us);
+    const std::uint64_t operations = cluster_.operations().history().size();
+    if (events < events_of_storm(scenario_.setup.machines(), heartbeats + operations)) return false;
+    const std::string reason =
+        fmt::format("it had {} events by {}, far more than its heartbeats and its clients explain",
+                    events, to_text(now));
+    add(Verdict::vacuous, ended_by_storm, "the run was cut short, because " + reason);
+    result_.exemptions.push_back({ended_by_storm, "the rest of the run", reason});
+    return true;
+}
+
 // Returns true if the run should stop early: a CHECK failed, the run reached a limit, a
-// property was violated some time ago, or somebody pressed Ctrl-C.
+// property was violated some time ago, the run is a storm, or somebody pressed Ctrl-C.
 bool RunLoop::is_finished() {
     if (has_failed() || has_reached_limit()) return true;
     if (const raft::Violation* broken = cluster_.first_property()) {
         if (cluster_.world().now() >= broken->at + aftermath) return true;
         if (cluster_.world().recorder().last() >= broken->event + events_of_aftermath) return true;
+    } else if (is_storm()) {
+        return true;
     }
     return is_interrupted();
 }

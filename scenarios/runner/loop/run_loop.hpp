@@ -66,6 +66,7 @@ class RunLoop {
     bool is_aborted() const;
     bool has_failed() const;
     bool has_reached_limit();
+    bool is_storm();
     bool is_finished();
     bool is_interrupted();
 

@@ -21,6 +21,7 @@ constexpr FakeEnd stale_read{"linearizability.stale_read", Verdict::not_lineariz
 
 // Our limits
 constexpr FakeEnd event_limit{.events_per_second = FakeRaft::own_limit / 2};
+constexpr FakeEnd storm{"storm.ended_run", Verdict::vacuous, 300};
 constexpr FakeEnd message_limit{"flood.messages", Verdict::undecided, 2};
 constexpr FakeEnd instant_limit{"time.stands_still", Verdict::undecided, 2};
 constexpr FakeEnd checker_limit{"linearizability.undecided", Verdict::undecided, 10};
@@ -102,6 +103,7 @@ TEST(Classification, TheOtherVersionMayReachALimit) {
         {"stall, event limit", event_limit, stall, "inconclusive", "undecided"},
         {"crash, message limit", message_limit, crash, "inconclusive", "undecided"},
         {"stall, message limit", message_limit, stall, "inconclusive", "undecided"},
+        {"stall, late storm", storm, stall, "inconclusive", "undecided"},
         {"crash, instant limit", instant_limit, crash, "inconclusive", "undecided"},
         {"stall, instant limit", instant_limit, stall, "inconclusive", "undecided"},
         {"crash, memory limit", memory_limit, crash, "inconclusive", "undecided"},

@@ -6,6 +6,7 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/runner/judge/storm.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/campaign/summarize/later_failures.hpp"
@@ -223,6 +224,12 @@ std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
 // checks that need more from the adapter. The summary has to stay short, so it names only a few.
 void Summary::add_notes(Digest& digest) const {
     if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
+    if (const auto storms = total_.exemptions.find(scenarios::ended_by_storm);
+        storms != total_.exemptions.end())
+        digest.notes.push_back(fmt::format(
+            "a storm of events cut {} short, first seed {}; see 'whitewater explain {}'",
+            counted(storms->second.runs, "run"), storms->second.first.seed,
+            scenarios::ended_by_storm));
     for (const std::string& note : plan_.upgrade_notes) digest.notes.push_back(printable(note));
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
     // change their own files, and if no scenario applies, there is no other result.
