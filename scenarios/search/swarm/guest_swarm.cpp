@@ -20,6 +20,7 @@ void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
     if (const char* option = guest.adapter().functions().rot_option) swarm.rot_option = option;
     swarm.has_threads = guest.has(Feature::threads);
     swarm.can_force_cluster = guest.has(Feature::forced_cluster);
+    swarm.can_shut_down = guest.adapter().supports(WW_SUPPORTS_SHUTDOWN);
     swarm.applies_late = guest.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
     if (!guest.has(Feature::sessions)) swarm.fixed.insert(Setting::raft_session_expiry);
     // No permanent loss for a guest that uses TCP streams. Each lost segment stalls its stream,

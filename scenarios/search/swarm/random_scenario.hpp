@@ -43,6 +43,7 @@ struct Swarm {
     std::string rot_option{};
     bool has_upgrades = false;  // each scenario begins on an old version, and upgrades servers
     bool can_force_cluster = false;
+    bool can_shut_down = false;  // so that `stop` is more than a `kill`
 };
 
 class GuestRaft;

@@ -53,6 +53,24 @@ TEST(Chains, DuplicateOnlyAFixedNumberOfMessages) {
     EXPECT_GT(duplicating, 0);
 }
 
+// The other steps stay, so that such a Raft still meets what it met without the stops.
+TEST(Chains, StopServersAmidWorkIfTheRaftCanShutDown) {
+    Swarm stoppable;
+    stoppable.can_shut_down = true;
+    int with_stops = 0;
+    for (std::uint64_t seed = 1; seed <= 100; ++seed) {
+        const Scenario plain = chain(seed);
+        const Scenario stopping = chain(seed, stoppable);
+        EXPECT_EQ(print(plain).find("\nstop "), std::string::npos);
+        std::size_t stops = 0;
+        for (const Step& step : stopping.steps) stops += step.text.starts_with("stop ") ? 1U : 0U;
+        constexpr std::size_t steps_per_stop = 4;  // let, wait, stop, and restart
+        EXPECT_EQ(stopping.steps.size(), plain.steps.size() + stops * steps_per_stop) << seed;
+        if (stops > 0) ++with_stops;
+    }
+    EXPECT_GE(with_stops, 25);
+}
+
 TEST(Chains, HaveOnlyWhatTheRaftSupports) {
     Swarm plain;
     for (const FeatureRow& row : feature_rows) plain.missing.insert(row.feature);

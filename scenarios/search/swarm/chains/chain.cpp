@@ -57,6 +57,16 @@ void add_lasting_lag(Chain& chain) {
         chain.script.add("disk {} slow by {}", chain.victim, chain.time_of_freeze());
 }
 
+// Shuts a server down while the latest operation is half done, and starts it again. This makes no
+// draw of the script, so the chain's other steps are the same as without it.
+void stop_amid_work(const Draws& draws, Chain& chain) {
+    Script& script = chain.script;
+    const std::string selector = draws["leader"].one_in(2) ? "leader" : chain.victim;
+    const std::string name = chain.name_server(selector);
+    script.wait(chain.trip * draws["after"].between(1, 100) / 100);
+    script.add("stop {0} just in case\nrestart {0} just in case", name);
+}
+
 }  // namespace
 
 Chain::Chain(Script& steps, const Swarm& swarm, Leadership leadership)
@@ -138,6 +148,7 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     const std::uint32_t percent_freezes = chain.is_steady
                                               ? dials["freezes"].any_of({10U, 15U, 25U})
                                               : dials["freezes"].any_of({15U, 30U, 45U});
+    const bool has_stops = swarm.can_shut_down && dials["stops"].one_in(2);
 
     choose_first_leader(chain);
     add_lasting_lag(chain);
@@ -149,6 +160,9 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
         if (!dials["never awaits"].one_in(5))
             script.add("await leader within {}", chain.timeouts(2));
         write_one_of(operations, chain);
+        if (const Draws stop = dials["stop"][std::to_string(rounds_left)];
+            has_stops && stop.one_in(8))
+            stop_amid_work(stop, chain);
         constexpr std::uint32_t percent_via_leader = 30;
         if (chain.happens(dials["reads"].any_of({30U, 80U})))
             chain.get(chain.server(percent_via_leader));

@@ -21,7 +21,8 @@
 // pause. A typical operation is a write, an election, a transfer, a change of members, a snapshot,
 // a quick reboot, or a few steps that combine those. A freeze holds, drops, or repeats messages,
 // slows a disk or a state machine, stops a clock, or pauses or isolates a server. It ends by
-// itself, and the next step doesn't wait for that, so several freezes may overlap.
+// itself, and the next step doesn't wait for that, so several freezes may overlap. If the Raft can
+// shut down, half of its chains also stop a server cleanly during one operation in eight.
 //
 // All times derive from the trip, the time to replicate an entry: two of the longest latencies,
 // and the longest save. With 3 ms and 5 ms, a trip is 11 ms. The pace, which is the mean pause, is
