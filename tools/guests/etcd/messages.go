@@ -84,8 +84,8 @@ func (s *server) receive(from uint64, data []byte) {
 	s.deliver(m)
 }
 
-// deliver passes a message to the library, which may reject only a forwarded proposal, or a response
-// from a non-member. Any other rejection would look like a lost message, which Raft survives.
+// deliver passes a message to the library, which may reject only a forwarded proposal, or a
+// response from a non-member. Any other rejection would look like a loss, which Raft survives.
 func (s *server) deliver(m message) {
 	isProposal, from := get(m.Type) == pb.MsgProp, get(m.From)
 	if err := s.node.Step(m); err != nil && isProposal {

@@ -52,8 +52,8 @@ pub fn check_applied(node: &RawNode<Store>, applied: u64) {
     require(node.status().applied == applied, "the applied index differs from what was applied");
 }
 
-/// Checks that a Ready's entries follow each other, and its snapshot if it has one. The disk numbers
-/// entries by their positions, and so would repair a wrong index.
+/// Checks that a Ready's entries follow each other, and its snapshot if it has one. The disk
+/// numbers entries by their positions, and so would repair a wrong index.
 pub fn check_entries(ready: &Ready) {
     let indexes = || ready.entries().iter().map(|entry| entry.index);
     let first = match ready.snapshot().get_metadata().index {
