@@ -5,11 +5,13 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	clientv3 "go.etcd.io/etcd/client/v3"
 )
 
@@ -48,7 +50,12 @@ func (s *server) Operate(name string, random uint64) {
 			return err
 		}
 		choices := rand.New(rand.NewPCG(random, 0))
-		return operations[name](&operation{s, ctx, choices, local.Header.Revision})
+		err = operations[name](&operation{s, ctx, choices, local.Header.Revision})
+		// No operation reads or compacts beyond a revision that this server has reported.
+		if errors.Is(err, rpctypes.ErrFutureRev) {
+			s.Fail("broken promise: a past revision is called a future one")
+		}
+		return err
 	})
 }
 

@@ -103,9 +103,8 @@ impl RaftLogStorage<Types> for LogStore {
         entries: I,
         callback: IOFlushed<Types>,
     ) -> io::Result<()> {
-        let mut entries = entries.into_iter().peekable();
-        let first = index_of(entries.peek().map(|entry| entry.log_id));
-        let entries: Vec<_> = entries.map(stored).collect();
+        let first = disk::last_index() + 1;
+        let entries: Vec<_> = entries.into_iter().zip(first..).map(stored).collect();
         let has_members = entries.iter().any(|entry| entry.kind == EntryKind::Configuration);
         let save = std::mem::take(&mut self.deferred).append(first, entries);
         let save = if has_members { self.observer.saves_members(save) } else { save.begin() };
@@ -125,7 +124,12 @@ impl RaftLogStorage<Types> for LogStore {
     }
 }
 
-fn stored(entry: Entry) -> disk::Entry {
+/// Converts an entry that must get this index. The disk numbers entries by their positions, and so
+/// would repair a hole, or an append that the library hasn't made room for with `truncate_after`.
+fn stored((entry, index): (Entry, u64)) -> disk::Entry {
+    if index_of(Some(entry.log_id)) != index {
+        whitewater::fail("broken promise: an appended entry doesn't continue the log");
+    }
     let term = term_of(entry.log_id);
     match entry.payload {
         Payload::Blank => disk::Entry::noop(term),

@@ -48,6 +48,10 @@ impl RaftStateMachine<Types> for Machine {
         }
         while let Some((entry, responder)) = entries.try_next().await? {
             let id = Some(entry.log_id);
+            // Whitewater sees only the commands, so it would miss a gap among the other entries.
+            if index_of(id) != index_of(self.applied.last_log_id) + 1 {
+                whitewater::fail("broken promise: apply skips or repeats an entry");
+            }
             match entry.payload {
                 Payload::Blank => {}
                 Payload::Normal(command) => whitewater::apply(index_of(id), &command.0),

@@ -69,6 +69,11 @@ final class Store implements RaftStore {
   /** Adds one entry. */
   public void persistLogEntry(LogEntry entry) {
     if (entry.getIndex() != tailIndex + tail.size()) {
+      // Our disk would remove the rest of the log, and so repair a missing truncation.
+      boolean isAtEnd = tailIndex == 0 && entry.getIndex() == host.disk().lastIndex() + 1;
+      if (!isAtEnd && entry.getIndex() != snapshotIndex + 1) {
+        host.fail("broken promise: an entry continues neither the log nor the snapshot");
+      }
       tail.clear();
       tailIndex = entry.getIndex();
     }
