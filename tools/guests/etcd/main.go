@@ -34,7 +34,8 @@ type server struct {
 
 	now, nextTick, alarm time.Duration
 	peers                [maxID + 1]peer
-	encoded              []byte // the latest message, whose memory the next one uses
+	lateReports          []lateReport // the earliest is first
+	encoded              []byte       // the latest message, whose memory the next one uses
 
 	ready         raft.Ready    // the latest one, which Advance needs before version 3.6
 	awaitsAdvance bool          // the library returns no Ready until the previous one is done
@@ -46,6 +47,8 @@ type server struct {
 	status        ww.Status
 	soft          raft.SoftState // of the latest Ready
 	retries       []retry        // the earliest is first
+
+	hasUnreportedWin bool // the library has won an election since the latest Ready
 
 	handedOut     uint64 // the index of the last committed entry or snapshot in a Ready
 	idleReadys    int    // since the latest event, durable write, or committed entry
@@ -103,6 +106,9 @@ func (s *server) beginEvent(now time.Duration) {
 }
 
 func (s *server) Step(e ww.Event) {
+	if s.gathersEvents && e.Kind != ww.Tick {
+		s.gatherEventsFrom(e.Now)
+	}
 	s.beginEvent(e.Now)
 	s.catchUp()
 	switch e.Kind {
@@ -129,6 +135,7 @@ func (s *server) Step(e ww.Event) {
 		s.callNeedlessly()
 	}
 	s.work()
+	s.noteVictory()
 	if e.Kind == ww.Tick && !s.isAheadOfReady() {
 		s.checkAnnounced()
 	}

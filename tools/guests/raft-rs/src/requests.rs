@@ -1,6 +1,7 @@
 //! Passes the clients' commands and reads to the library.
 
 use raft::ReadState;
+use raft::eraftpb::{Entry, Message, MessageType::MsgPropose};
 use whitewater::RequestId;
 
 use crate::adapter::Adapter;
@@ -10,9 +11,40 @@ use crate::version;
 impl Adapter {
     pub fn propose(&mut self, id: RequestId, command: Vec<u8>) {
         let may_ask = self.leads() || self.settings.forwards || version::CAN_DISABLE_FORWARDING;
-        if !may_ask || self.node.propose(Vec::new(), command).is_err() {
+        if may_ask && self.settings.batches_proposals {
+            self.proposals.push((Some(id), Entry { data: command.into(), ..Default::default() }));
+        } else if !may_ask || self.node.propose(Vec::new(), command).is_err() {
+            self.check_dropped_proposal();
             whitewater::refuse(id, self.leader());
         }
+    }
+
+    /// Passes the waiting proposals to the library as one message.
+    pub fn propose_batch(&mut self) {
+        if self.proposals.is_empty() {
+            return;
+        }
+        let (ids, entries): (Vec<_>, Vec<_>) = self.proposals.drain(..).unzip();
+        let (from, entries) = (self.node.raft.id, entries.into());
+        let batch = Message { msg_type: MsgPropose, from, entries, ..Default::default() };
+        if self.node.step(batch).is_err() {
+            self.check_dropped_proposal();
+            for id in ids.into_iter().flatten() {
+                whitewater::refuse(id, self.leader());
+            }
+        }
+    }
+
+    /// Checks that the library had a reason to drop a proposal. Otherwise, the client's retry would
+    /// hide the mistake. A leader has three: it is removed, it transfers its leadership, or it has
+    /// reached `max_uncommitted_size`, which takes an unapplied entry.
+    pub fn check_dropped_proposal(&self) {
+        let raft = &self.node.raft;
+        let may_be_full =
+            self.settings.limits_uncommitted && self.applied < raft.raft_log.last_index();
+        let has_reason =
+            raft.prs().get(raft.id).is_none() || raft.lead_transferee.is_some() || may_be_full;
+        require(!self.leads() || has_reason, "a leader drops a proposal without a reason");
     }
 
     /// Asks the library for a read index. The library silently drops the read if there is no
@@ -50,6 +82,8 @@ impl Adapter {
     pub fn serve_reads(&mut self, reads: Vec<ReadState>) {
         for ReadState { index, request_ctx } in reads {
             let id = u64::from_le_bytes(*request_ctx.first_chunk().expect("it is a context"));
+            let is_own = request_ctx.ends_with(&self.node.raft.id.to_le_bytes());
+            require(is_own, "a ReadState answers the request of another server");
             if request_ctx == self.context(id) {
                 self.open_read.take_if(|open| *open == id);
                 whitewater::serve_read(id, index);
