@@ -6,7 +6,6 @@
 #define MESSAGES_H
 
 #include <raft.h>
-#include <string.h>
 #include <whitewater.h>
 
 #include "bytes.h"
@@ -16,17 +15,20 @@
 static void pass_entry(message_bytes *bytes, struct raft_entry *entry) {
     PASS(entry->term);
     PASS(entry->type);
-    PASS(entry->buf.len);
-    char *at = bytes->data + bytes->size;
-    if (bytes->reading)
-        entry->buf.base = at, entry->batch = bytes->data;
-    else if (bytes->data != NULL)
-        memcpy(at, entry->buf.base, entry->buf.len);
-    bytes->size += (entry->buf.len + 7) / 8 * 8;
+    pass_buffer(bytes, &entry->buf);
+    if (bytes->reading) entry->batch = bytes->data;
+}
+
+/* libraft frees the state of a snapshot on its own, so the reader gets a copy. */
+static void pass_snapshot(message_bytes *bytes, struct raft_install_snapshot *m) {
+    pass_members(bytes, &m->conf);
+    pass_buffer(bytes, &m->data);
+    if (bytes->reading) m->data = copy_of(view_of(m->data));
 }
 
 static void pass_message(message_bytes *bytes, struct raft_message *message) {
     pass_fields(bytes, message);
+    if (message->type == RAFT_IO_INSTALL_SNAPSHOT) pass_snapshot(bytes, &message->install_snapshot);
     if (message->type != RAFT_IO_APPEND_ENTRIES) return;
     struct raft_append_entries *m = &message->append_entries;
     if (bytes->reading && m->n_entries > 0)
@@ -65,6 +67,11 @@ static ww_message describe(const struct raft_message *message) {
                                 .accepted = m->rejected == 0 ? WW_ACCEPTED : WW_REJECTED,
                                 .term = m->term, .index = m->last_log_index,
                                 .prev_index = m->rejected};
+        }
+        case RAFT_IO_INSTALL_SNAPSHOT: {
+            const struct raft_install_snapshot *m = &message->install_snapshot;
+            return (ww_message){.kind = WW_INSTALL_SNAPSHOT, .term = m->term,
+                                .index = m->last_index, .last_term = m->last_term};
         }
         case RAFT_IO_TIMEOUT_NOW:
             return (ww_message){.kind = WW_TIMEOUT_NOW, .term = message->timeout_now.term};

@@ -8,6 +8,7 @@
 
 #include <assert.h>
 #include <raft.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,10 @@ enum { SMALL_SIZES = 1 }; /* the sanitizer watches only what comes from malloc()
 enum { SMALL_SIZES = 64 };
 #endif
 enum { ROOM_UNITS = 2048 };
+
+/* Fills dirty memory. As a pointer, it is no valid address. */
+enum { DIRTY_BYTE = 0xa5 };
+static const size_t DIRTY_SIZE = (size_t)-1 / 0xff * DIRTY_BYTE; /* as a size_t reads it */
 
 /* Precedes the data. Sizes count in units of this header, and include it. */
 typedef struct block {
@@ -35,6 +40,7 @@ typedef struct {
     block *released[SMALL_SIZES]; /* a list for each size */
     block *room;                  /* for more small blocks */
     size_t room_units;
+    bool is_dirty; /* new and released blocks hold DIRTY_BYTE */
 } server_memory;
 
 static server_memory *memory; /* of the current server */
@@ -62,17 +68,17 @@ static block *new_small(size_t units) {
     return memory->room - units;
 }
 
-/* Zeroes the data, because libraft also saves and sends the padding of its structs. */
+/* Fills the data, because libraft also saves and sends the padding of its structs. */
 static void *allocate(void *unused, size_t size) {
     (void)unused;
     const size_t units = 1 + (size + sizeof(block) - 1) / sizeof(block);
     block *new = units < SMALL_SIZES ? new_small(units) : new_large(units);
     new->units = units;
-    return memset(new + 1, 0, size);
+    return memset(new + 1, memory->is_dirty ? DIRTY_BYTE : 0, size);
 }
 
 static void *allocate_array(void *unused, size_t count, size_t size) {
-    return allocate(unused, count * size);
+    return memset(allocate(unused, count * size), 0, count * size);
 }
 
 static void release(void *unused, void *data) {
@@ -81,6 +87,7 @@ static void release(void *unused, void *data) {
     block *old = (block *)data - 1;
     const size_t units = old->units;
     assert(units != 0 && "a block is freed only once");
+    if (memory->is_dirty) memset(data, DIRTY_BYTE, (units - 1) * sizeof(block));
     if (units < SMALL_SIZES)
         *old = (block){0, memory->released[units]}, memory->released[units] = old;
     else

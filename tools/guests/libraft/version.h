@@ -1,10 +1,15 @@
 /* Holds all that depends on the version of libraft: the fields of its messages, its private state,
- * and its tracer. For another version, change only this file. */
+ * and its tracer. It fits cowsql/raft from 0.15.0 to commit 23ed201a. For another version, change
+ * only this file. */
 #ifndef VERSION_H
 #define VERSION_H
 
 #include <raft.h>
 #include <whitewater.h>
+
+#if __has_include(<src/progress.h>) /* since 0.17, only a checkout defines raft_progress */
+#include <src/progress.h>
+#endif
 
 #include "bytes.h"
 
@@ -12,38 +17,64 @@
 #define LIBRAFT_VERSION "0.15.0"
 #endif
 
-/* Reads or writes all of a message but its entries. */
+#ifdef RAFT_REQUEST_VOTE_VERSION /* since 0.17, the decoder says which fields a message has */
+#define SET_VERSION(message, number) ((message)->version = (number))
+#else
+#define SET_VERSION(message, number) ((void)0)
+#endif
+
+/* The field was a raft_tribool before it became a bool. Both have 1 for true. */
+static inline bool answers_pre_vote(const struct raft_request_vote_result *result) {
+    return result->pre_vote == 1;
+}
+
+/* All versions send the values of a raft_tribool, so that they can run in one cluster. */
+static inline void pass_vote_result(message_bytes *bytes, struct raft_request_vote_result *m) {
+    PASS(m->term), PASS(m->vote_granted), SET_VERSION(m, 2);
+#ifdef TO_RAFT_TRIBOOL
+    PASS(m->pre_vote);
+#else
+    m->pre_vote = read_or_write(bytes, m->pre_vote ? 1 : 2) == 1;
+#endif
+}
+
+static inline void pass_append_result(message_bytes *bytes, struct raft_append_entries_result *m) {
+    PASS(m->term), PASS(m->rejected), PASS(m->last_log_index);
+#if RAFT_APPEND_ENTRIES_RESULT_VERSION >= 1
+    if (!bytes->reading || bytes->size < bytes->end) PASS(m->features), SET_VERSION(m, 1);
+#endif
+}
+
+/* Reads or writes all of a message but its entries, its members, and its state. */
 static inline void pass_fields(message_bytes *bytes, struct raft_message *message) {
     PASS(message->type);
     if (message->type == RAFT_IO_REQUEST_VOTE) {
         struct raft_request_vote *m = &message->request_vote;
         PASS(m->term), PASS(m->candidate_id), PASS(m->last_log_index), PASS(m->last_log_term);
-        PASS(m->disrupt_leader), PASS(m->pre_vote);
+        PASS(m->disrupt_leader), PASS(m->pre_vote), SET_VERSION(m, 2);
     } else if (message->type == RAFT_IO_REQUEST_VOTE_RESULT) {
-        struct raft_request_vote_result *m = &message->request_vote_result;
-        PASS(m->term), PASS(m->vote_granted), PASS(m->pre_vote);
+        pass_vote_result(bytes, &message->request_vote_result);
     } else if (message->type == RAFT_IO_APPEND_ENTRIES) {
         struct raft_append_entries *m = &message->append_entries;
         PASS(m->term), PASS(m->prev_log_index), PASS(m->prev_log_term), PASS(m->leader_commit);
         PASS(m->n_entries);
     } else if (message->type == RAFT_IO_APPEND_ENTRIES_RESULT) {
-        struct raft_append_entries_result *m = &message->append_entries_result;
-        PASS(m->term), PASS(m->rejected), PASS(m->last_log_index);
+        pass_append_result(bytes, &message->append_entries_result);
+    } else if (message->type == RAFT_IO_INSTALL_SNAPSHOT) {
+        struct raft_install_snapshot *m = &message->install_snapshot;
+        PASS(m->term), PASS(m->last_index), PASS(m->last_term), PASS(m->conf_index);
     } else if (message->type == RAFT_IO_TIMEOUT_NOW) {
         struct raft_timeout_now *m = &message->timeout_now;
         PASS(m->term), PASS(m->last_log_index), PASS(m->last_log_term);
     }
 }
 
-static inline bool answers_pre_vote(const struct raft_request_vote_result *result) {
-    return result->pre_vote == raft_tribool_true;
-}
-
-/* In these two, `i` counts the servers of the configuration, all of which are voters. */
+/* `i` counts only the voters of the configuration. */
 static inline bool has_vote_of(const struct raft *candidate, unsigned i) {
     return candidate->candidate_state.votes[i];
 }
 
+/* `i` counts all servers of the configuration. */
 static inline raft_index match_index_of(const struct raft *leader, unsigned i) {
     return leader->leader_state.progress[i].match_index;
 }
