@@ -57,6 +57,13 @@ static void close_io(struct raft_io *io, raft_io_close_cb done) {
     self->is_closing = true, self->closed = done;
 }
 
+static void end_close(server *self) {
+    ww_status last = {.struct_size = sizeof last};
+    status(self, &last);
+    self->final_status = last;
+    self->closed(&self->io);
+}
+
 static void leave(struct raft *raft) {
     ww_harness *harness = ((server *)raft->data)->harness;
     harness->leave(harness);
@@ -151,7 +158,7 @@ static void step(void *server_, const ww_event *event) {
     if (!self->is_closing && raft_state(&self->raft) == RAFT_UNAVAILABLE)
         fail(self, "the server has shut itself down");
     if (self->is_closing && self->after_delays.first == NULL && self->saved == self->last_save)
-        self->closed(&self->io);
+        end_close(self);
 }
 
 static void crash(void *server_) {

@@ -45,6 +45,7 @@ typedef struct {
 
     void *scratch;
     size_t scratch_size;
+    ww_status final_status; /* set when libraft frees its state */
     ww_member members[MAX_SERVERS];
     uint64_t match_index[MAX_SERVERS];
     uint8_t votes[MAX_SERVERS];

@@ -6,13 +6,9 @@
 #include "version.h"
 
 static uint32_t role_of(const struct raft *raft) {
-    switch (raft->state) {
-        case RAFT_FOLLOWER: return WW_FOLLOWER;
-        case RAFT_LEADER: return WW_LEADER;
-        case RAFT_CANDIDATE:
-            return raft->candidate_state.in_pre_vote ? WW_PRE_CANDIDATE : WW_CANDIDATE;
-    }
-    return WW_UNKNOWN_ROLE;
+    if (raft->state == RAFT_LEADER) return WW_LEADER;
+    if (raft->state != RAFT_CANDIDATE) return WW_FOLLOWER; /* also while it closes */
+    return raft->candidate_state.in_pre_vote ? WW_PRE_CANDIDATE : WW_CANDIDATE;
 }
 
 /* A stand-by is a learner. A spare gets no entries, so it doesn't count as a member. */
@@ -30,12 +26,15 @@ static void list_members(server *self, ww_status *out) {
         if (out->role == WW_FOLLOWER && member->id == raft->id && !is_voter) out->role = WW_LEARNER;
     }
     if (out->member_count > 0) out->members = self->members;
-    out->members_index = raft->configuration_uncommitted_index;
 }
 
 static void status(void *server_, ww_status *out) {
     server *self = server_;
     const struct raft *raft = &self->raft;
+    if (self->final_status.struct_size != 0) {
+        *out = self->final_status;
+        return;
+    }
     out->role = role_of(raft), out->term = raft->current_term, out->leader = leader(self);
     out->commit_index = raft->commit_index, out->applied_index = raft->last_applied;
     out->next_tick_us = self->next_tick_us;
