@@ -15,7 +15,7 @@
 #include "status.h"
 #include "version.h"
 
-/* ---- The rest of the raft_io ------------------------------------------------------------------ */
+/* ---- The rest of the raft_io ----------------------------------------------------------------- */
 
 static int init(struct raft_io *io, raft_id id, const char *address) {
     return (void)io, (void)id, (void)address, 0;
@@ -69,7 +69,7 @@ static void leave(struct raft *raft) {
     harness->leave(harness);
 }
 
-/* ---- The adapter ------------------------------------------------------------------------------ */
+/* ---- The adapter ----------------------------------------------------------------------------- */
 
 static void configure(struct raft *raft, const ww_start *from) {
     raft_set_election_timeout(raft, from->election_timeout_min_ms);
