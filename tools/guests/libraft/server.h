@@ -83,8 +83,9 @@ static uint64_t random_below(server *self, uint64_t limit) { /* splitmix64 */
 static ww_bytes view_of(struct raft_buffer buffer) { return (ww_bytes){buffer.base, buffer.len}; }
 
 static struct raft_buffer copy_of(ww_bytes bytes) {
+    void *copy = raft_malloc(bytes.size);
     /* NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.*): glibc lacks memcpy_s */
-    void *copy = memcpy(raft_malloc(bytes.size), bytes.data, bytes.size);
+    if (bytes.data != NULL) memcpy(copy, bytes.data, bytes.size);
     return (struct raft_buffer){.base = copy, .len = bytes.size};
 }
 

@@ -44,6 +44,7 @@ static int restore(struct raft_fsm *fsm, struct raft_buffer *state) {
 }
 
 /* take_snapshot() has copied the state, so the background work only takes time. */
+/* NOLINTNEXTLINE(readability-non-const-parameter): libraft fixes the parameters */
 static int finish_snapshot(struct raft_fsm *fsm, struct raft_buffer *buffers[], unsigned *count) {
     return (void)fsm, (void)buffers, (void)count, 0;
 }
