@@ -85,7 +85,7 @@ TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     raft::Findings election;
     const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
     for (const raft::Violation& violation : offline.findings.all())
-        if (!is_other(violation)) election.add(raft::check_of(violation), violation);
+        if (!is_other(violation)) election.add(raft::Check::quorum_recount, violation);
     run.explanation = kv::explain(run.trace, {election, linearizability::Verdict{}});
     EXPECT_PRED_FORMAT2(IsSubstring, "weren't durable when n2 and n3 sent them", run.text());
     EXPECT_FALSE(run.explanation.is_decision) << run.explanation.gist;
@@ -102,9 +102,8 @@ TEST(Headline, IsTrueOfTheViolationAndNotOnlyOfItsCheck) {
 
 TEST(KeptEntry, IsNotCalledAppended) {
     sim::Trace trace = explained(scenario_of("nodes 3\nelect n1\n"), 1).trace;
-    const auto add = [&](kv::TraceKind kind, sim::Seq cause, std::uint64_t index) {
+    const auto add = [&](kv::TraceKind kind, std::uint64_t index) {
         trace.records.push_back({.seq = trace.records.size() + 1,
-                                 .cause = cause,
                                  .kind = static_cast<sim::Kind>(kind),
                                  .node = node(3),
                                  .peer = node(1),
@@ -112,9 +111,10 @@ TEST(KeptEntry, IsNotCalledAppended) {
                                  .a = index});
         return trace.records.back();
     };
-    add(kv::TraceKind::snapshot_loaded, 1, 7);
-    const sim::Record kept = add(kv::TraceKind::appended, 1, 8);
-    const sim::Record sent_later = add(kv::TraceKind::appended, 2, 9);
+    add(kv::TraceKind::appended, 8);
+    add(kv::TraceKind::snapshot_loaded, 7);
+    const sim::Record kept = add(kv::TraceKind::appended, 8);
+    const sim::Record sent_later = add(kv::TraceKind::appended, 9);
     const EventFormatter formatter(trace);
     EXPECT_EQ(formatter.describe(kept), "n3 has entry 8 (term 1) after the snapshot");
     EXPECT_EQ(formatter.describe(sent_later), "n3 appends entry 9 (term 1)");

@@ -61,13 +61,11 @@ std::string sentence(const ElectedClaim& claim) {
     // A trace shows another Raft's vote for itself only once that is saved, so n1 may well have
     // counted a vote of its own that the trace lacks.
     const bool is_own_unsaved = miscounted(ballots).contains(claim.leader);
-    const char* durable = is_own_unsaved ? "durable " : "";
-    const std::string votes =
-        ballots.votes.is_empty()
-            ? fmt::format("without any {}votes", durable)
-            : fmt::format("{} {}the {}{} of {}", is_own_unsaved ? "counting" : "with",
-                          has_majority ? "" : "only ", durable,
-                          plural("vote", ballots.votes.size()), list_of(ballots.votes));
+    std::string votes = is_own_unsaved ? "without any durable votes" : "without any votes";
+    if (!ballots.votes.is_empty())
+        votes = fmt::format("with {}the {} of {}{}", has_majority || is_own_unsaved ? "" : "only ",
+                            plural("vote", ballots.votes.size()), list_of(ballots.votes),
+                            is_own_unsaved ? ", but no durable vote for itself" : "");
     std::string text = fmt::format("{} became leader of term {} {} {}.", name_of(claim.leader),
                                    claim.term, votes, share_of(ballots.votes, claim.members));
     if (!has_majority && !ballots.repeated.is_empty())

@@ -55,14 +55,19 @@ inline void EventContext::follow_log(const sim::Record& record) {
     if (has_kind(record, kv::TraceKind::applied) && kv::Effect{record.label} == kv::Effect::opened)
         entries_.erase({record.a, record.term});
 
-    sim::Seq& loading = servers_[record.node.value].loading;
-    if (has_kind(record, kv::TraceKind::snapshot_loaded) && record.peer != nobody)
-        loading = record.cause;
+    // n7 has entries up to 91, loads a snapshot up to 89, and keeps 90 and 91. The trace lists
+    // those as appended, perhaps only once a later write has compacted the log.
+    Server& server = servers_[record.node.value];
+    if (has_kind(record, kv::TraceKind::snapshot_loaded))
+        server.kept_up_to = record.peer == nobody ? 0 : server.last_index;
     const bool is_append = has_kind(record, kv::TraceKind::appended);
-    if (is_append && loading != 0 && record.cause == loading)
+    if (is_append && record.a <= server.kept_up_to)
         subjects_.emplace_back(record.seq, Subject{record.term, record.a});
+    if (is_append) server.last_index = record.a;
+    if (is_append ? record.a >= server.kept_up_to : has_kind(record, kv::TraceKind::truncated))
+        server.kept_up_to = 0;
     if (!is_append && !has_kind(record, kv::TraceKind::truncated)) return;
-    std::vector<Subject>& terms = servers_[record.node.value].terms;
+    std::vector<Subject>& terms = server.terms;
     // `a` is the index of the appended entry, or of the first removed one. The terms that began
     // after that index have left the log.
     while (!terms.empty() && terms.back().index > record.a) terms.pop_back();

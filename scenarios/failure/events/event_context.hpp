@@ -21,7 +21,7 @@ class EventContext {
         NodeId client;
     };
     // The write that an event `persisted` ends, the first entry that a truncation removes, or an
-    // entry that is in a log as soon as a snapshot has been loaded.
+    // entry that a server may have kept when it loaded a snapshot.
     struct Subject {
         std::uint64_t term = 0;
         std::uint64_t index = 0;
@@ -45,8 +45,9 @@ class EventContext {
   private:
     struct Server {
         std::deque<std::pair<std::uint64_t, Subject>> writes;  // unfinished, with their tokens
-        std::vector<Subject> terms;  // the first entry of each term in its log
-        sim::Seq loading = 0;        // the cause of its last load of a snapshot from another server
+        std::vector<Subject> terms;    // the first entry of each term in its log
+        std::uint64_t last_index = 0;  // of the last entry that it appended
+        std::uint64_t kept_up_to = 0;  // `last_index` when it loaded another server's snapshot
     };
     void follow_writes(const sim::Record& record);
     void follow_log(const sim::Record& record);

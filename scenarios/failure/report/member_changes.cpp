@@ -94,7 +94,7 @@ std::string member_table(const RecordedRun& run, sim::Seq last) {
     const std::vector<MemberChange> changes = changes_up_to(last, run.trace);
     if (changes.empty()) return {};
     std::string table =
-        "|Entry|Members|Appended by|First used by|Committed|\n|---|---|---|---|---|\n";
+        "|Entry|Members|Appended by|First reported in use by|Committed|\n|---|---|---|---|---|\n";
     for (const MemberChange& change :
          std::span(changes).last(std::min(changes.size(), most_changes))) {
         const sim::Record& entry = *change.appended;

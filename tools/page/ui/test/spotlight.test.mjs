@@ -146,6 +146,27 @@ test('a crash is named only until the server has committed something in a later 
     /^No fault is linked/);
 });
 
+test('only a follower’s commit goes back through a timer to the message that set it', async () => {
+  const { page, close } = await open(chrome, missedWrite);
+  const { delivery, inputs } = await page.evaluate(() => {
+    const { run, spotlight } = window.whitewater.app.model;
+    const { cause, kind } = run.trace.events;
+    // n3's commit becomes a timer, and the event after it a reaction to that timer.
+    const timer = run.kinds.byNode('commit')(3)[0];
+    const reaction = run.eventsAt(3).find((seq) => seq > timer);
+    const kinds = [kind[timer], kind[run.kinds.of('send')[0]]];
+    kind[timer] = kind[run.kinds.of('timer_fired')[0]];
+    cause[reaction] = timer;
+    const inputOf = (forged) => {
+      kind[reaction] = forged;
+      return spotlight.inputBehind(reaction);
+    };
+    return { delivery: cause[timer], inputs: kinds.map(inputOf) };
+  });
+  assert.deepEqual(inputs, [delivery, 0]);
+  await close();
+});
+
 test('a pause is named only right after it', async () => {
   const steps = (time) => `pause n3\nwait 60ms\nresume n3\nwait ${time}\n`;
   assertShown(await textsAround('deliver', 'woken', steps('1us')), /\(line 4\): pauses n3$/);
