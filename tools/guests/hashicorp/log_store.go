@@ -70,7 +70,6 @@ func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.
 // StoreLogs saves entries, and returns once they are durable. Only then can the library read them.
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	if err := s.faults.oneIn(oddsForLog); err != nil {
-		s.node.ReportLeadership()
 		return err
 	}
 	first := entries[0].Index

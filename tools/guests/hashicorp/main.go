@@ -104,6 +104,7 @@ func start(n *sim.Node) *server {
 		s.machine.applied = n.Snapshot.Index // Whitewater has restored it
 	}
 	s.raft = must(raft.NewRaft(config, fsm, log, stable, snapshots, s.transport))
+	s.followRole()
 
 	if n.Options["store-errors"] == "on" {
 		faults.begin() // inject store errors only after NewRaft, which gives up at one

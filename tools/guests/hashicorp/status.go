@@ -25,6 +25,17 @@ func (s *server) Status() ww.Status {
 	}
 }
 
+// followRole lets the checks see each elected leader, however briefly it leads. An Observer's
+// filter runs in the goroutine that has changed the state, before it can change the term.
+func (s *server) followRole() {
+	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(o *raft.Observation) bool {
+		if _, isOfState := o.Data.(raft.RaftState); isOfState {
+			s.NoteRole()
+		}
+		return false
+	}))
+}
+
 // role returns the server's role. The library has one state for candidates and pre-candidates, so a
 // candidate is recognized by its saved vote for itself.
 func (s *server) role() ww.Role {

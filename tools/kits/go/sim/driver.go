@@ -136,6 +136,10 @@ func (d *driver) runAndLeave() {
 		if d.library.isWhole {
 			d.world.Spend(timeOfStep)
 		}
+		if d.endsStep {
+			d.endsStep = false
+			break
+		}
 		hasChanged := d.server != nil && d.observe()
 		hasWork = !d.hasEnded && d.world.HasWork()
 		if hasWork && hasChanged { // the step's last status goes with its end
@@ -153,21 +157,34 @@ func (d *driver) runAndLeave() {
 	current.Store(nil)
 }
 
-// ReportLeadership tells the checks if the server has just been elected. They otherwise see the
-// status only when a goroutine blocks, so call it before returning an error that makes a leader
-// step down. If its first append fails, n1 may win term 3 and lose it without blocking in between.
-func (n *Node) ReportLeadership() {
-	if n.server == nil || n.status.Role == ww.Leader || n.readStatus().Role != ww.Leader {
+// NoteRole reads the status now, and not only when the goroutine blocks or yields. Call it right
+// after each change of role, from the goroutine that has made it, if the library offers a hook for
+// that. If its first append fails, n1 may win term 3 and step down without blocking in between, and
+// nobody would see it lead. So the step then ends early, with the status of the election, because a
+// scenario's conditions are checked only between steps. The server goes on a moment later.
+func (n *Node) NoteRole() {
+	if n.server == nil {
 		return
 	}
-	n.observe()
-	n.harness.Report(n.status)
+	if status := n.readStatus(); status.Role == ww.Leader && n.status.Role != ww.Leader {
+		// The adapter may reuse these slices for its next status.
+		status.MatchIndex = append([]uint64(nil), status.MatchIndex...)
+		status.Members = append([]ww.Member(nil), status.Members...)
+		n.unreportedLeader = &status
+	} else if status.Role != ww.Leader && n.unreportedLeader != nil {
+		n.status, n.unreportedLeader, n.endsStep = *n.unreportedLeader, nil, true
+		time.Sleep(time.Nanosecond)
+	}
 }
 
 func (n *Node) readStatus() ww.Status {
 	n.isInStatus = true
 	status := n.server.Status()
 	n.isInStatus = false
+	// Skip the slow conversion, because this runs after each goroutine switch.
+	if status.LeaseEnd != 0 {
+		status.LeaseEnd = n.clock.fromWorld(status.LeaseEnd)
+	}
 	return status
 }
 
@@ -177,11 +194,7 @@ func (n *Node) observe() bool {
 	status := &n.status
 	role, term := status.Role, status.Term
 	commitIndex, membersIndex := status.CommitIndex, status.MembersIndex
-	*status = n.readStatus()
-	// Skip the slow conversion, because this runs after each goroutine switch.
-	if status.LeaseEnd != 0 {
-		status.LeaseEnd = n.clock.fromWorld(status.LeaseEnd)
-	}
+	*status, n.unreportedLeader = n.readStatus(), nil
 	return status.Role != role || status.Term != term ||
 		status.CommitIndex != commitIndex || status.MembersIndex != membersIndex
 }

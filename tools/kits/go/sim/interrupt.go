@@ -105,7 +105,7 @@ const (
 
 // interrupt may make the calling goroutine yield or stall, before it uses a lock or channel at pc.
 func (n *Node) interrupt(pc uintptr) {
-	if n.isInStatus { // ReportLeadership must not change the schedule
+	if n.isInStatus { // NoteRole must not change the schedule
 		return
 	}
 	if !n.library.has(pc) {

@@ -27,9 +27,11 @@ type Node struct {
 	started chan struct{} // closed once server is set
 	network network       // the TCP stack; nil unless the server runs under package whole
 
-	status ww.Status // as read after the latest goroutine ran
+	status           ww.Status  // as read after the latest goroutine ran
+	unreportedLeader *ww.Status // the status at an election that the running goroutine has won
 
 	isInStatus bool
+	endsStep   bool   // the running goroutine's turn is the last of this step
 	isStopping bool   // it was told to shut down
 	hasEnded   bool   // none of its goroutines may run again
 	hasWarned  bool   // a warning about a change to a real file has been given
