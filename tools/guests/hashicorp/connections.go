@@ -36,6 +36,7 @@ const (
 	lacksRequest
 	hasReplied
 	lacksReply
+	lacksPipeline // sent after a restart, for a request whose pipeline may be older than that
 )
 
 var purposeTexts = [...]string{
@@ -43,6 +44,7 @@ var purposeTexts = [...]string{
 	lacksRequest:  "TCP: the request is missing",
 	hasReplied:    "TCP: the reply has left",
 	lacksReply:    "TCP: the reply is missing",
+	lacksPipeline: "TCP: this connection is unknown",
 }
 
 // callID identifies a call by the other server, and by the caller's incarnation and call count.
@@ -71,7 +73,7 @@ type sentMessage struct {
 type call struct {
 	id       callID
 	request  sentMessage
-	receiver uint64 // the receiver's latest known incarnation when the call began
+	receiver uint64 // the receiver's latest known incarnation when the connection was opened
 	pause    time.Duration
 	nextAsk  time.Time // when to send asksForStatus next
 	deadline time.Time
@@ -85,7 +87,7 @@ type connections struct {
 	node     *sim.Node
 	timeout  time.Duration
 	standing func() standing
-	handle   func(request ww.Message) (reply ww.Message, ok bool)
+	handle   func(id callID, request ww.Message) (reply ww.Message, ok bool)
 
 	calls        uint64
 	open         []*call
@@ -95,7 +97,7 @@ type connections struct {
 	incarnations map[uint64]uint64       // the latest known incarnation of each other server
 }
 
-func newConnections(s *server, handle func(ww.Message) (ww.Message, bool)) *connections {
+func newConnections(s *server, handle func(callID, ww.Message) (ww.Message, bool)) *connections {
 	return &connections{
 		node:         s.Node,
 		timeout:      must(time.ParseDuration(s.Options["timeout"])),
@@ -220,6 +222,19 @@ func (c *connections) receive(from uint64, message ww.Message) {
 		}
 	case lacksReply:
 		c.sendAgain(from, c.replies[id])
+	case lacksPipeline:
+		if pending := c.find(id); pending != nil && pending.receiver < incarnation {
+			c.resetCallsTo(from, pending.receiver)
+		}
+	}
+}
+
+// resetCallsTo ends the open calls to an incarnation of a server that has restarted since.
+func (c *connections) resetCallsTo(peer, incarnation uint64) {
+	for _, pending := range slices.Clone(c.open) {
+		if pending.id.peer == peer && pending.receiver == incarnation {
+			c.end(pending, nil, errReset)
+		}
 	}
 }
 
@@ -240,7 +255,7 @@ func (c *connections) serve(id callID, request ww.Message) {
 		return
 	}
 	c.replies[id] = nil
-	if reply, ok := c.handle(request); ok {
+	if reply, ok := c.handle(id, request); ok {
 		sent := c.send(isReply, id, reply)
 		c.replies[id] = &sent
 		c.replied = append(c.replied, id)

@@ -35,6 +35,7 @@ func (p *place) numbers() [4]*uint64 {
 type pipeline struct {
 	transport *transport
 	to        uint64
+	receiver  uint64 // the incarnation of that server with which the pipeline was opened
 	next      place
 	inFlight  chan *future
 	answers   chan raft.AppendFuture
@@ -57,6 +58,7 @@ func (t *transport) AppendEntriesPipeline(to raft.ServerID,
 	p := &pipeline{
 		transport: t,
 		to:        idOf(to),
+		receiver:  t.connections.incarnations[idOf(to)],
 		next:      place{Pipeline: pipelineID{t.node.ID, t.node.Incarnation, t.pipelines}},
 		inFlight:  make(chan *future, depth-2),
 		answers:   make(chan raft.AppendFuture, depth-2),
@@ -84,6 +86,7 @@ func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	f := &future{start: time.Now(), request: request, reply: reply}
 	f.done.Add(1)
 	f.call = p.transport.connections.begin(p.to, appendMessage(p.next, request))
+	f.call.receiver = p.receiver
 	p.next.Position++
 	p.inFlight <- f
 	return f, nil
@@ -129,13 +132,23 @@ func (f *future) Error() error {
 type inbox struct {
 	next    uint64                   // the position in the pipeline of the next request to handle
 	waiting map[uint64]chan struct{} // wakes each request that came early, by its position
+	isOpen  bool                     // the first request has arrived
 }
 
-func (t *transport) inboxOf(id pipelineID) *inbox {
-	in := t.inboxes[id]
+// inboxOf returns the inbox for a request that has just arrived.
+//
+// If n3 restarts after request 6 of a pipeline, request 7 would wait in vain for its turn, whereas
+// TCP resets the connection. n3 can't tell that from a new pipeline whose first request is late, so
+// it lets the sender decide.
+func (t *transport) inboxOf(request callID, slot place) *inbox {
+	in := t.inboxes[slot.Pipeline]
 	if in == nil {
 		in = &inbox{waiting: map[uint64]chan struct{}{}}
-		t.inboxes[id] = in
+		t.inboxes[slot.Pipeline] = in
+	}
+	in.isOpen = in.isOpen || slot.Position == 0
+	if !in.isOpen && t.node.Incarnation > 1 {
+		t.connections.tell(lacksPipeline, request)
 	}
 	return in
 }

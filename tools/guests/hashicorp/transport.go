@@ -104,13 +104,13 @@ func (t *transport) await(begun *call, reply any) error {
 
 // handle passes a request to the library, and waits for its response. A request of a pipeline first
 // waits for the earlier ones, as it would on one TCP connection.
-func (t *transport) handle(request ww.Message) (reply ww.Message, ok bool) {
+func (t *transport) handle(id callID, request ww.Message) (reply ww.Message, ok bool) {
 	rpc, slot, err := decodeRequest(request)
 	if err != nil { // NetworkTransport would close the connection, so the sender gets an error
 		return encodeReply(nil, raft.RPCResponse{Error: err}), true
 	}
 	if slot != (place{}) {
-		inbox := t.inboxOf(slot.Pipeline)
+		inbox := t.inboxOf(id, slot)
 		if !inbox.awaitTurn(slot.Position, t.connections.timeout) {
 			return reply, false
 		}
