@@ -103,7 +103,7 @@ whitewater_script(guests/forced_cluster guests TIER ci
   COMMAND ${tests}/raft/guest/forced/check ${whitewater})
 whitewater_script(guests/own_state guests TIER ci
   COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
-foreach(name etcd etcd_server hashicorp hashicorp_files libraft)
+foreach(name etcd etcd_server hashicorp hashicorp_files hashicorp_mistakes libraft)
   whitewater_script(libraries/${name} libraries/${name} TIER ci
     COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()

@@ -25,7 +25,7 @@ func firstEntry(members []ww.Member) ww.Entry {
 // promises to refuse that, so a success fails the run.
 func (s *server) bootstrapAgain() {
 	if s.raft.BootstrapCluster(configurationOf(s.Members)).Error() == nil {
-		s.Fail("broken promise: a second bootstrap has succeeded")
+		breakPromise(s.Node, "a second bootstrap has succeeded")
 	}
 }
 
@@ -68,7 +68,7 @@ func (s *server) transfer(call func() raft.Future) error {
 const changeOfMembers = "a change of members"
 
 // Change performs one change of members. It ignores errors, because Whitewater asks again. The
-// library refuses the change if the configuration from which it was planned has been replaced.
+// library refuses a change whose prevIndex names a configuration that has been replaced.
 func (s *server) Change(step []ww.Change) {
 	change, plannedFrom := step[0], *serversIndexOf(s.raft)
 	if change.ID == s.ID && s.Options["handover"] == "on" {
@@ -78,6 +78,12 @@ func (s *server) Change(step []ww.Change) {
 	}
 	if change.Kind == ww.Promote && s.Options["autopilot"] == "on" && !s.hasCaughtUp(change.ID) {
 		return
+	}
+	// Whitewater asks again while a change is open. Only the first request omits the index, because
+	// a repetition could otherwise undo a later step.
+	if s.Options["prev-index"] == "omitted" && !s.isChanging {
+		s.isChanging, plannedFrom = true, 0
+		defer func() { s.isChanging = false }()
 	}
 	var future raft.IndexFuture
 	err := s.await(changeOfMembers, func() raft.Future {

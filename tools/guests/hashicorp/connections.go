@@ -141,6 +141,13 @@ func (c *connections) end(finished *call, reply []byte, err error) {
 	close(finished.ended)
 }
 
+// reset ends a call with an error, unless it has ended already.
+func (c *connections) reset(pending *call) {
+	if c.find(pending.id) != nil {
+		c.end(pending, nil, errReset)
+	}
+}
+
 // tend times out open calls, and asks about overdue replies, until no call is open. One polling
 // goroutine is cheaper than a timer for each call, but less exact.
 func (c *connections) tend() {

@@ -74,6 +74,9 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	}
 	first := entries[0].Index
 	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
+		if s.node.Options["promises"] == "checked" {
+			breakPromise(s.node, "a MonotonicLogStore gets a gap")
+		}
 		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
 	}
 	unsaved := entries
@@ -103,7 +106,12 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return err
 	}
-	s.node.Save(s.removing(from, to, s.first))
+	change := s.removing(from, to, s.first)
+	// The disk would drop the later entries, too, and so repair the log at the next start.
+	if change.FirstIndex != 0 && to < s.last {
+		breakPromise(s.node, "DeleteRange leaves a gap after the snapshot")
+	}
+	s.node.Save(change)
 	s.remove(from, to)
 	return nil
 }

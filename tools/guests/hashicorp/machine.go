@@ -4,7 +4,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 
@@ -17,9 +16,21 @@ import (
 type machine struct {
 	server          *server
 	applied         uint64
+	lastCommand     uint64 // the index of the latest command or restored snapshot
+	persisted       uint64 // the index of its latest own snapshot since a restore, which may be a barrier's
+	hasGoneBack     bool   // the latest restore was older than the saved snapshot
+	delays          randomFaults
 	isWaiting       bool // true during the delay of a scenario's slow state machine
 	restores        int  // how often Restore has replaced the state
 	hasOpenSnapshot bool // the library hasn't released the latest FSMSnapshot
+}
+
+func newMachine(s *server) *machine {
+	m := &machine{server: s, lastCommand: s.Snapshot.Index}
+	if m.overlapsSnapshots() {
+		m.delays.begin()
+	}
+	return m
 }
 
 // Apply responds with the entry, so the caller can tell whether it got its own response.
@@ -55,6 +66,7 @@ func (m *machine) apply(entry *raft.Log) {
 	if entry.Type == raft.LogCommand {
 		m.server.requireAlways(wereProposed(entry.Extensions), "a command has wrong Extensions")
 		m.server.Apply(entry.Index, entry.Data)
+		m.lastCommand = entry.Index
 	}
 }
 
@@ -88,7 +100,8 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	}
 	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
-	m.applied = restored.Index
+	m.applied, m.lastCommand, m.persisted = restored.Index, restored.Index, 0
+	m.hasGoneBack = restored.Index < m.server.snapshots.saved
 	m.restores++
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
 	// one's file, it takes an older one.
@@ -102,16 +115,22 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
 // 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
 //
-// It fails if the saved snapshot is ahead, because Whitewater has no state for an earlier index.
-// Either a leader's snapshot isn't restored yet, or no command has followed that barrier.
+// By default, it fails if the saved snapshot is ahead: either a leader's snapshot isn't restored yet,
+// or no command has followed that barrier. With `fsm-snapshots overlapping`, it fails only after the
+// library has restored an outdated snapshot, because Whitewater has no state for such an index.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
 	s.requireAlways(!m.hasOpenSnapshot, "an FSMSnapshot is never released")
-	if m.applied < s.snapshots.saved {
+	if m.applied < s.snapshots.saved && (!m.overlapsSnapshots() || m.hasGoneBack) {
 		return nil, errors.New("a newer snapshot is saved already")
 	}
-	states := map[uint64][]byte{m.applied: s.State(m.applied)}
-	for index := m.applied + 1; index <= *commitIndexOf(s.raft); index++ {
+	if m.hasSkippedCommand() {
+		breakPromise(s.Node, "a snapshot lacks a command")
+		return nil, errors.New("a command is missing")
+	}
+	first := max(m.applied, m.persisted)
+	states := map[uint64][]byte{first: s.State(first)}
+	for index := first + 1; index <= *commitIndexOf(s.raft); index++ {
 		entry := s.log.entries[index]
 		if entry == nil || entry.Type == raft.LogCommand {
 			break
@@ -121,22 +140,43 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 		}
 	}
 	m.hasOpenSnapshot = true
-	return frozenState{m, states}, nil
+	return frozenState{m, states, m.restores}, nil
+}
+
+// hasSkippedCommand returns true if the library has passed a configuration, but not a command before
+// it. Whitewater itself notices that only at the next command.
+func (m *machine) hasSkippedCommand() bool {
+	for index := m.lastCommand + 1; index <= m.applied; index++ {
+		if entry := m.server.log.entries[index]; entry != nil && entry.Type == raft.LogCommand {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *machine) overlapsSnapshots() bool {
+	return m.server.Options["fsm-snapshots"] == "overlapping"
 }
 
 // frozenState implements raft.FSMSnapshot.
 type frozenState struct {
-	machine *machine
-	byIndex map[uint64][]byte
+	machine  *machine
+	byIndex  map[uint64][]byte
+	restores int // of the machine, when it took these states
 }
 
 func (f frozenState) Persist(sink raft.SnapshotSink) error {
-	index := sink.(interface{ index() uint64 }).index()
+	m, index := f.machine, sink.(interface{ index() uint64 }).index()
 	state, ok := f.byIndex[index]
 	if !ok {
-		return fmt.Errorf("there is no state for index %d", index)
+		breakPromise(m.server.Node, "a snapshot has another index than its state")
+		return errors.New("there is no state for this index")
 	}
 	f.checkMembers(sink)
+	if f.restores == m.restores {
+		m.persisted = index
+	}
+	m.delays.delay(oddsForSnapshots, longestSnapshot)
 	_, err := sink.Write(sim.Encode(savedState{index, state}))
 	return err
 }

@@ -1,6 +1,6 @@
 // Connects hashicorp/raft to Whitewater. The library runs unchanged, with all its goroutines.
 //
-// This file starts and ends a server. Most others implement what the library asks of an
+// This file starts a server. Most others implement what the library asks of an
 // application: stores, a state machine, and a transport.
 package main
 
@@ -10,7 +10,6 @@ import (
 	"runtime/debug"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -63,6 +62,7 @@ type server struct {
 
 	barrierTerm uint64 // the last term in which this server, as leader, completed a Barrier
 	isStopping  bool
+	isChanging  bool // a change of members without a prevIndex is open
 }
 
 // start builds the stores, the transport, and the state machine that the options choose, and starts
@@ -76,7 +76,7 @@ func start(n *sim.Node) *server {
 	s.stable = newStableStore(n, faults)
 	s.snapshots = newSnapshotStore(n, faults)
 	s.log = newLogStore(n, faults, s.snapshots)
-	s.machine = &machine{server: s}
+	s.machine = newMachine(s)
 
 	config := newConfig(n)
 	if n.Options["barrier"] == "on" || n.Options["promises"] == "checked" {
@@ -121,27 +121,6 @@ func start(n *sim.Node) *server {
 	}
 	s.startNewerFeatures()
 	return s
-}
-
-// Shutdown waits for the library's goroutines, and then closes the store.
-func (s *server) Shutdown() {
-	s.isStopping = true
-	check(s.raft.Shutdown().Error())
-	if s.files != nil {
-		check(s.files.Close())
-	}
-}
-
-// leaveAfterShutdown ends the process once the library has shut itself down.
-func (s *server) leaveAfterShutdown() {
-	shutdowns := make(chan raft.Observation, 1)
-	isShutdown := func(o *raft.Observation) bool { return o.Data == raft.Shutdown && !s.isStopping }
-	s.raft.RegisterObserver(raft.NewObserver(shutdowns, false, isShutdown))
-	go func() {
-		<-shutdowns
-		time.Sleep(100 * time.Millisecond) // no process ends at once, so requests still arrive
-		s.Leave()
-	}()
 }
 
 // nameOf returns the ID that the library has for a server.

@@ -3,7 +3,6 @@
 package main
 
 import (
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -25,7 +24,8 @@ func encodeRequest(slot place, request any) []byte {
 	return data
 }
 
-func decodeRequest(message ww.Message) (rpc raft.RPC, slot place, err error) {
+func decodeRequest(message ww.Message,
+	faults *transportFaults) (rpc raft.RPC, slot place, err error) {
 	rpc.Command = newRequest(message.Kind)
 	if rpc.Command == nil { // a later version has sent a pre-vote to one before 1.7
 		return rpc, slot, errors.New("unknown kind of request")
@@ -34,8 +34,8 @@ func decodeRequest(message ww.Message) (rpc raft.RPC, slot place, err error) {
 	if err != nil {
 		return rpc, slot, err
 	}
-	if message.Kind == ww.InstallSnapshot {
-		rpc.Reader = bytes.NewReader(rest)
+	if request, isSnapshot := rpc.Command.(*raft.InstallSnapshotRequest); isSnapshot {
+		rpc.Reader = faults.newSnapshotStream(rest, request.Size)
 	} else if len(rest) > 0 {
 		for _, number := range slot.numbers() {
 			value, size := binary.Uvarint(rest)

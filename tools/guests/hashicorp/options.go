@@ -26,12 +26,25 @@ var options = []ww.Option{
 	// Whether a lost message is retransmitted only while its sender keeps its term and role, or
 	// always, as TCP would do.
 	{Name: "resends", Values: "same-role always"},
+	// Whether a connection sometimes breaks during a call, which may truncate a snapshot.
+	{Name: "connections", Values: "steady breaking"},
+	// Whether a write to a connection, or a read of a snapshot from one, sometimes blocks.
+	{Name: "sends", Values: "prompt late"},
 	// How long a leader stays in office without hearing from a quorum (Config.LeaderLeaseTimeout).
 	{Name: "lease", Values: "500ms 1s"},
 	// CommitTimeout is the default, or follows the scenario's interval of heartbeats.
 	{Name: "commit-timeout", Values: "50ms heartbeat"},
 	// The library also takes snapshots that nobody asks for: as by default, or every few entries.
 	{Name: "own-snapshots", Values: "rare frequent"},
+	// Whether the state machine refuses a snapshot while a later one is saved, or takes it anyway,
+	// and is sometimes slow to write it.
+	{Name: "fsm-snapshots", Values: "guarded overlapping"},
+	// Whether the process ends right after Shutdown, or lives on and checks that all work has ended.
+	{Name: "exit", Values: "prompt late"},
+	// Whether a change of members names the configuration from which it was planned.
+	{Name: "prev-index", Values: "given omitted"},
+	// Whether some commands come with barriers, so that one batch holds both.
+	{Name: "batches", Values: "commands mixed"},
 	// Whether a leader shuts down once it is removed (Config.ShutdownOnRemove).
 	{Name: "shutdown-on-remove", Values: "on off"},
 	// Whether a raft.LogCache is in front of the log store.

@@ -46,7 +46,7 @@ type pipeline struct {
 // AppendEntriesPipeline opens a pipeline to a follower, with the depth that the option `pipeline`
 // chooses.
 func (t *transport) AppendEntriesPipeline(to raft.ServerID,
-	_ raft.ServerAddress) (raft.AppendPipeline, error) {
+	address raft.ServerAddress) (raft.AppendPipeline, error) {
 	depth := defaultDepth
 	switch t.node.Options["pipeline"] {
 	case "off":
@@ -57,7 +57,7 @@ func (t *transport) AppendEntriesPipeline(to raft.ServerID,
 	t.pipelines++
 	p := &pipeline{
 		transport: t,
-		to:        idOf(to),
+		to:        t.dial(to, address),
 		receiver:  t.connections.incarnations[idOf(to)],
 		next:      place{Pipeline: pipelineID{t.node.ID, t.node.Incarnation, t.pipelines}},
 		inFlight:  make(chan *future, depth-2),
@@ -85,7 +85,7 @@ func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	}
 	f := &future{start: time.Now(), request: request, reply: reply}
 	f.done.Add(1)
-	f.call = p.transport.connections.begin(p.to, appendMessage(p.next, request))
+	f.call = p.transport.begin(p.to, appendMessage(p.next, request))
 	f.call.receiver = p.receiver
 	p.next.Position++
 	p.inFlight <- f

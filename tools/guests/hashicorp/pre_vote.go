@@ -18,11 +18,12 @@ var _ raft.WithPreVote = (*transport)(nil)
 
 func configurePreVote(config *raft.Config, n *sim.Node) { config.PreVoteDisabled = !n.PreVote }
 
-func (t *transport) RequestPreVote(to raft.ServerID, _ raft.ServerAddress,
+func (t *transport) RequestPreVote(to raft.ServerID, address raft.ServerAddress,
 	request *raft.RequestPreVoteRequest, reply *raft.RequestPreVoteResponse) error {
 	t.preVoteTerm = request.Term
-	return t.call(to, ww.Message{Kind: ww.PreVote, Data: encodeRequest(place{}, request),
-		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}, reply)
+	message := ww.Message{Kind: ww.PreVote, Data: encodeRequest(place{}, request),
+		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}
+	return t.call(to, address, message, reply)
 }
 
 func newPreVote() any { return new(raft.RequestPreVoteRequest) }

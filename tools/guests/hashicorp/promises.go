@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
 )
 
 // The adapter polls the library at this interval, and a promise counts as broken after this many
@@ -40,16 +42,18 @@ type openCall struct {
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && s.promises.areChecked {
 		s.promises.areChecked = false
-		s.Fail("broken promise: " + reason)
+		breakPromise(s.Node, reason)
 	}
 }
 
 // requireAlways is like require, but doesn't depend on the option `promises`.
 func (s *server) requireAlways(isKept bool, reason string) {
 	if !isKept {
-		s.Fail("broken promise: " + reason)
+		breakPromise(s.Node, reason)
 	}
 }
+
+func breakPromise(n *sim.Node, reason string) { n.Fail("broken promise: " + reason) }
 
 // await makes a call and waits for its future. Meanwhile, checkCalls fails the run if the call
 // hangs on a server that doesn't lead. On a leader, it may take any time.
@@ -158,11 +162,15 @@ func (s *server) requireSoon(isKept bool, reason string) {
 // checkCalls fails the run if a call stays open for mostIdlePolls on a server that doesn't lead.
 // Polls don't count while the state machine is busy, because it may yet answer the call.
 func (s *server) checkCalls(isApplying bool) {
-	if isApplying || s.raft.State() == raft.Leader {
-		return
+	if !isApplying && s.raft.State() != raft.Leader {
+		s.pollCalls(" does not return")
 	}
+}
+
+// pollCalls counts a poll against each open call. `complaint` follows the call's name in a failure.
+func (s *server) pollCalls(complaint string) {
 	for _, open := range s.promises.calls {
 		open.idlePolls++
-		s.require(open.idlePolls < mostIdlePolls, open.name+" does not return")
+		s.require(open.idlePolls < mostIdlePolls, open.name+complaint)
 	}
 }

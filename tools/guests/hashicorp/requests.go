@@ -4,6 +4,7 @@ package main
 
 import (
 	"bytes"
+	"math/rand"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -14,6 +15,10 @@ import (
 func (s *server) Propose(command []byte) (isRefused bool) {
 	if !s.proposesDirectly() && s.raft.State() != raft.Leader {
 		return true
+	}
+	if s.Options["batches"] == "mixed" && rand.Intn(4) == 0 {
+		go s.barrier()
+		go s.barrier()
 	}
 	var future raft.ApplyFuture
 	err := s.await("Apply", func() raft.Future {

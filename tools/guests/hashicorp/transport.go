@@ -17,6 +17,7 @@ type transport struct {
 	server         *server
 	address        []byte
 	connections    *connections
+	faults         transportFaults
 	requests       chan raft.RPC
 	spareResponses chan raft.RPCResponse // an earlier request's channel for reuse, or nil
 	// The library's fast path for heartbeats; nil: they are queued.
@@ -31,6 +32,7 @@ func newTransport(s *server) *transport {
 		node:     s.Node,
 		server:   s,
 		address:  []byte(addressOf(s.ID)),
+		faults:   newTransportFaults(s.Node),
 		requests: make(chan raft.RPC),
 		inboxes:  map[pipelineID]*inbox{},
 	}
@@ -63,35 +65,62 @@ func (t *transport) AppendEntries(to raft.ServerID, address raft.ServerAddress,
 	if t.server.promises.areChecked && isHeartbeat(request) {
 		t.server.checkAddress(to, address)
 	}
-	return t.call(to, appendMessage(place{}, request), reply)
+	return t.call(to, address, appendMessage(place{}, request), reply)
 }
 
-func (t *transport) RequestVote(to raft.ServerID, _ raft.ServerAddress,
+func (t *transport) RequestVote(to raft.ServerID, address raft.ServerAddress,
 	request *raft.RequestVoteRequest, reply *raft.RequestVoteResponse) error {
-	return t.call(to, ww.Message{Kind: ww.RequestVote, Data: encodeRequest(place{}, request),
-		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}, reply)
+	message := ww.Message{Kind: ww.RequestVote, Data: encodeRequest(place{}, request),
+		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}
+	return t.call(to, address, message, reply)
 }
 
-func (t *transport) TimeoutNow(to raft.ServerID, _ raft.ServerAddress,
+func (t *transport) TimeoutNow(to raft.ServerID, address raft.ServerAddress,
 	request *raft.TimeoutNowRequest, reply *raft.TimeoutNowResponse) error {
 	t.server.checkSuccessor(to)
-	return t.call(to, ww.Message{Kind: ww.TimeoutNow, Data: encodeRequest(place{}, request)}, reply)
+	message := ww.Message{Kind: ww.TimeoutNow, Data: encodeRequest(place{}, request)}
+	return t.call(to, address, message, reply)
 }
 
-func (t *transport) InstallSnapshot(to raft.ServerID, _ raft.ServerAddress,
+func (t *transport) InstallSnapshot(to raft.ServerID, address raft.ServerAddress,
 	request *raft.InstallSnapshotRequest, reply *raft.InstallSnapshotResponse,
 	source io.Reader) error {
 	state, err := io.ReadAll(source)
 	if err != nil {
 		return err
 	}
+	t.server.requireAlways(int64(len(state)) == request.Size, "InstallSnapshot has a wrong Size")
+	state, isBroken := t.faults.truncate(state)
 	data := append(encodeRequest(place{}, request), state...)
-	return t.call(to, ww.Message{Kind: ww.InstallSnapshot, Data: data,
-		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm}, reply)
+	begun := t.begin(t.dial(to, address), ww.Message{Kind: ww.InstallSnapshot, Data: data,
+		Term: request.Term, Index: request.LastLogIndex, LastTerm: request.LastLogTerm})
+	if isBroken {
+		t.connections.reset(begun)
+	}
+	return t.await(begun, reply)
 }
 
-func (t *transport) call(to raft.ServerID, request ww.Message, reply any) error {
-	return t.await(t.connections.begin(idOf(to), request), reply)
+func (t *transport) call(to raft.ServerID, address raft.ServerAddress, request ww.Message,
+	reply any) error {
+	return t.await(t.begin(t.dial(to, address), request), reply)
+}
+
+// dial returns the server at an address. NetworkTransport ignores the ID, so the two must agree.
+func (t *transport) dial(id raft.ServerID, address raft.ServerAddress) uint64 {
+	t.server.requireAlways(idOf(address) == idOf(id), "a request goes to another server's address")
+	return idOf(id)
+}
+
+// begin sends a request. Its write may block before or after the request leaves. If the connection
+// breaks, the call fails at once, although the request may still be handled.
+func (t *transport) begin(to uint64, request ww.Message) *call {
+	t.faults.delayWrite()
+	begun := t.connections.begin(to, request)
+	if t.faults.breaks.strikes(oddsForRequests) {
+		t.connections.reset(begun)
+	}
+	t.faults.delayWrite()
+	return begun
 }
 
 func (t *transport) await(begun *call, reply any) error {
@@ -105,7 +134,7 @@ func (t *transport) await(begun *call, reply any) error {
 // handle passes a request to the library, and waits for its response. A request of a pipeline first
 // waits for the earlier ones, as it would on one TCP connection.
 func (t *transport) handle(id callID, request ww.Message) (reply ww.Message, ok bool) {
-	rpc, slot, err := decodeRequest(request)
+	rpc, slot, err := decodeRequest(request, &t.faults)
 	if err != nil { // NetworkTransport would close the connection, so the sender gets an error
 		return encodeReply(nil, raft.RPCResponse{Error: err}), true
 	}
