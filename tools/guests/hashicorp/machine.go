@@ -17,7 +17,7 @@ type machine struct {
 	server          *server
 	applied         uint64
 	lastCommand     uint64 // the index of the latest command or restored snapshot
-	persisted       uint64 // the index of its latest own snapshot since a restore, which may be a barrier's
+	persisted       uint64 // the index of its latest own snapshot since the last restore
 	hasGoneBack     bool   // the latest restore was older than the saved snapshot
 	delays          randomFaults
 	isWaiting       bool // true during the delay of a scenario's slow state machine
@@ -115,9 +115,9 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
 // 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
 //
-// By default, it fails if the saved snapshot is ahead: either a leader's snapshot isn't restored yet,
-// or no command has followed that barrier. With `fsm-snapshots overlapping`, it fails only after the
-// library has restored an outdated snapshot, because Whitewater has no state for such an index.
+// By default, it fails if the saved snapshot is ahead. Either a leader's snapshot isn't restored
+// yet, or no command has followed that barrier. With `fsm-snapshots overlapping`, it fails only
+// after the library has restored an outdated snapshot, because Whitewater has no state for that.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
 	s.requireAlways(!m.hasOpenSnapshot, "an FSMSnapshot is never released")
@@ -143,8 +143,8 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	return frozenState{m, states, m.restores}, nil
 }
 
-// hasSkippedCommand returns true if the library has passed a configuration, but not a command before
-// it. Whitewater itself notices that only at the next command.
+// hasSkippedCommand returns true if the library has passed a configuration, but not a command
+// before it. Whitewater itself notices that only at the next command.
 func (m *machine) hasSkippedCommand() bool {
 	for index := m.lastCommand + 1; index <= m.applied; index++ {
 		if entry := m.server.log.entries[index]; entry != nil && entry.Type == raft.LogCommand {

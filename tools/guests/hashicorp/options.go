@@ -39,7 +39,7 @@ var options = []ww.Option{
 	// Whether the state machine refuses a snapshot while a later one is saved, or takes it anyway,
 	// and is sometimes slow to write it.
 	{Name: "fsm-snapshots", Values: "guarded overlapping"},
-	// Whether the process ends right after Shutdown, or lives on and checks that all work has ended.
+	// Whether the process ends right after Shutdown, or lives on and checks the library.
 	{Name: "exit", Values: "prompt late"},
 	// Whether a change of members names the configuration from which it was planned.
 	{Name: "prev-index", Values: "given omitted"},

@@ -9,8 +9,8 @@ import (
 	"time"
 )
 
-// randomFaults strikes random calls during the first 20 s after begin. Then the faults stop, so that
-// the cluster can recover. Without begin, it draws no random number.
+// randomFaults strikes random calls during the first 20 s after begin. Then the faults stop, so
+// that the cluster can recover. Without begin, it draws no random number.
 type randomFaults struct{ end time.Time }
 
 func (f *randomFaults) begin() { f.end = time.Now().Add(20 * time.Second) }
