@@ -114,21 +114,17 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // Snapshot takes a state for each index that the snapshot may get, because Whitewater's states
 // contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
 // 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
-//
-// By default, it fails if the saved snapshot is ahead. Either a leader's snapshot isn't restored
-// yet, or no command has followed that barrier. With `fsm-snapshots overlapping`, it fails only
-// after the library has restored an outdated snapshot, because Whitewater has no state for that.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
 	s.requireAlways(!m.hasOpenSnapshot, "an FSMSnapshot is never released")
-	if m.applied < s.snapshots.saved && (!m.overlapsSnapshots() || m.hasGoneBack) {
+	first := max(m.applied, m.persisted)
+	if m.refusesSnapshotAt(first) {
 		return nil, errors.New("a newer snapshot is saved already")
 	}
 	if m.hasSkippedCommand() {
 		breakPromise(s.Node, "a snapshot lacks a command")
 		return nil, errors.New("a command is missing")
 	}
-	first := max(m.applied, m.persisted)
 	states := map[uint64][]byte{first: s.State(first)}
 	for index := first + 1; index <= *commitIndexOf(s.raft); index++ {
 		entry := s.log.entries[index]
@@ -141,6 +137,20 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	}
 	m.hasOpenSnapshot = true
 	return frozenState{m, states, m.restores}, nil
+}
+
+// refusesSnapshotAt returns true by default if the saved snapshot is ahead. Either a leader's
+// snapshot isn't restored yet, or no command has followed the barrier at which it ends.
+//
+// With `fsm-snapshots overlapping`, it does so only if Whitewater may have no state for the index.
+// That is so after the library has restored an outdated snapshot. And if entry 10 is no command,
+// Whitewater may have passed it, and dropped the state at 9 for a leader's snapshot up to 10.
+func (m *machine) refusesSnapshotAt(index uint64) bool {
+	saved, next := m.server.snapshots.saved, m.server.log.entries[index+1]
+	if !m.overlapsSnapshots() {
+		return m.applied < saved
+	}
+	return index < saved && (m.hasGoneBack || next != nil && next.Type != raft.LogCommand)
 }
 
 // hasSkippedCommand returns true if the library has passed a configuration, but not a command

@@ -27,6 +27,9 @@ type promises struct {
 	// Whether the server leads according to each channel, and the state last seen by an Observer.
 	byLeaderCh, byNotifyCh bool
 	observedState          raft.RaftState
+	// Whether it has won an election since the latest news of LeaderCh, or led at that time. A
+	// brief leader moves LastContact before anybody has read that channel.
+	isElected bool
 	// The leader according to an Observer, and the followers of this server while it leads.
 	observedLeader raft.ServerAddress
 	observedPeers  map[raft.ServerID]bool
@@ -75,6 +78,7 @@ func (s *server) checkPromises() {
 	go func() {
 		for p.byLeaderCh = range s.raft.LeaderCh() {
 			s.traffic.noteContact()
+			p.isElected = s.raft.State() == raft.Leader
 		}
 	}()
 	go func() {
@@ -96,7 +100,7 @@ func (s *server) observe(o *raft.Observation) bool {
 	p := &s.promises
 	switch news := o.Data.(type) {
 	case raft.RaftState:
-		p.observedState = news
+		p.observedState, p.isElected = news, p.isElected || news == raft.Leader
 		clear(p.observedPeers) // a leader that steps down reports no removals
 		s.require(news != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
 			"a server without a vote stands for election")

@@ -40,7 +40,8 @@ func (s *server) checkHandling(request any) (end func()) {
 	}
 	return func() {
 		claimed := s.raft.LastContact()
-		s.require(t.contacts > 0 || s.promises.byLeaderCh || !claimed.After(t.lastContact),
+		mayLead := s.promises.byLeaderCh || s.promises.isElected
+		s.require(t.contacts > 0 || mayLead || !claimed.After(t.lastContact),
 			"LastContact has moved without a contact")
 	}
 }
