@@ -24,6 +24,7 @@ type disk struct {
 	keep           uint64
 	keepsOnDisk    bool
 	blocks         bool
+	publishesEarly bool // the copy also has the writes that have only begun
 	sendsLatest    bool // the transport replaces each snapshot by the applied state
 
 	// As of the latest write that has begun.
@@ -70,6 +71,9 @@ func (d *disk) begin(w *write) (isDone bool) {
 		}
 		d.save(save)
 	}
+	if d.publishesEarly {
+		d.publish(w)
+	}
 
 	// A write without data waits, too: its messages may rely on earlier ones.
 	if w.mustSync && !d.blocks {
@@ -86,7 +90,7 @@ func (d *disk) hasDurableWrite() bool {
 	return len(d.writes) > 0 && d.writes[0].awaited <= d.durable
 }
 
-// publish lets the library read a write that has ended.
+// publish lets the library read a write.
 func (d *disk) publish(w *write) {
 	if w.hasSnapshot() {
 		d.applySnapshot(w.snapshot)
@@ -106,7 +110,9 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 	}
 	save := ww.Save{Snapshot: d.createSnapshot(index, members, state), KeepsLog: d.keepsOnDisk}
 	if index > d.keep {
-		d.Compact(index - d.keep) // an error only says that those entries are gone
+		if index-d.keep >= must(d.FirstIndex()) {
+			check(d.Compact(index - d.keep))
+		}
 		if d.keepsOnDisk {
 			save.CompactIndex = index - d.keep
 		}

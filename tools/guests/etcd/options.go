@@ -21,6 +21,10 @@ var options = []ww.Option{
 	// With blocking, the whole server waits for a save. With background, the library takes events
 	// meanwhile, but returns no new Ready. With async, saves overlap (AsyncStorageWrites).
 	{Name: "storage", Values: "blocking background async"},
+	// Whether the library can read a write from its Storage before that write is durable.
+	{Name: "readable", Values: "after-sync before-sync"},
+	// Whether the application takes a Ready after each event, or first gathers further events.
+	{Name: "batches", Values: "off on"},
 	// Whether a leader sends entries while it saves them (§10.2.1). With `storage async`, it always
 	// does.
 	{Name: "leader-sends", Values: "beside-save after-save"},
@@ -42,6 +46,8 @@ var options = []ww.Option{
 
 	// Whether the transport notices losses, and reports unreachable servers and failed snapshots.
 	{Name: "loss-reports", Values: "on off"},
+	// Whether those reports, and that of a delivered snapshot, come an election timeout later.
+	{Name: "send-reports", Values: "prompt late"},
 	// Whether a follower calls ForgetLeader if its leader is silent, and Campaign if it is removed.
 	{Name: "failure-detector", Values: "off on"},
 
@@ -68,42 +74,48 @@ type settings struct {
 	tickInterval, heartbeat, electionTimeout time.Duration
 	formOfChanges                            string
 
-	isRecorded       bool
-	mixesVersions    bool
-	usesGoroutine    bool
-	isAsync          bool
-	sendsBesideSave  bool
-	advancesEarly    bool
-	batchesProposals bool
-	reportsLosses    bool
-	detectsFailures  bool
-	stepsDown        bool
-	snapshotsAtOnce  bool
-	retriesReads     bool
-	callsNeedlessly  bool
+	isRecorded        bool
+	mixesVersions     bool
+	usesGoroutine     bool
+	isAsync           bool
+	sendsBesideSave   bool
+	advancesEarly     bool
+	batchesProposals  bool
+	gathersEvents     bool
+	reportsLosses     bool
+	reportsLate       bool
+	detectsFailures   bool
+	stepsDown         bool
+	snapshotsAtOnce   bool
+	retriesReads      bool
+	callsNeedlessly   bool
+	limitsUncommitted bool
 }
 
 func settingsOf(from *ww.Start) settings {
 	return settings{
-		id:               from.ID,
-		incarnation:      from.Incarnation,
-		tickInterval:     from.HeartbeatInterval / ticksPerHeartbeat,
-		heartbeat:        from.HeartbeatInterval,
-		electionTimeout:  from.ElectionTimeoutMin,
-		formOfChanges:    from.Options["changes"],
-		isRecorded:       from.IsRecorded,
-		mixesVersions:    from.MixesVersions,
-		usesGoroutine:    from.Options["interface"] == "node",
-		isAsync:          from.Options["storage"] == "async",
-		sendsBesideSave:  from.Options["leader-sends"] == "beside-save",
-		advancesEarly:    from.Options["advance"] == "before-applying",
-		batchesProposals: from.Options["interface"] == "batching-raw-node",
-		reportsLosses:    from.Options["loss-reports"] == "on",
-		detectsFailures:  from.Options["failure-detector"] == "on",
-		stepsDown:        from.Options["step-down"] == "on",
-		snapshotsAtOnce:  from.Options["snapshot-after-change"] == "at-once",
-		retriesReads:     from.Options["read-retries"] == "on",
-		callsNeedlessly:  from.Options["needless-calls"] == "on",
+		id:                from.ID,
+		incarnation:       from.Incarnation,
+		tickInterval:      from.HeartbeatInterval / ticksPerHeartbeat,
+		heartbeat:         from.HeartbeatInterval,
+		electionTimeout:   from.ElectionTimeoutMin,
+		formOfChanges:     from.Options["changes"],
+		isRecorded:        from.IsRecorded,
+		mixesVersions:     from.MixesVersions,
+		usesGoroutine:     from.Options["interface"] == "node",
+		isAsync:           from.Options["storage"] == "async",
+		sendsBesideSave:   from.Options["leader-sends"] == "beside-save",
+		advancesEarly:     from.Options["advance"] == "before-applying",
+		batchesProposals:  from.Options["interface"] == "batching-raw-node",
+		gathersEvents:     from.Options["batches"] == "on",
+		reportsLate:       from.Options["send-reports"] == "late",
+		reportsLosses:     from.Options["loss-reports"] == "on",
+		detectsFailures:   from.Options["failure-detector"] == "on",
+		stepsDown:         from.Options["step-down"] == "on",
+		snapshotsAtOnce:   from.Options["snapshot-after-change"] == "at-once",
+		retriesReads:      from.Options["read-retries"] == "on",
+		callsNeedlessly:   from.Options["needless-calls"] == "on",
+		limitsUncommitted: from.Options["uncommitted-bytes"] != "0",
 	}
 }
 

@@ -4,7 +4,7 @@
 //! what the Readies have told them, so this file checks that both agree.
 
 use raft::eraftpb::HardState;
-use raft::{RawNode, Ready, SoftState};
+use raft::{RawNode, Ready, SoftState, StateRole};
 
 use crate::store::Store;
 
@@ -35,6 +35,10 @@ impl Announced {
         }
     }
 
+    pub fn is_candidate_in(&self, term: u64) -> bool {
+        self.soft.raft_state == StateRole::Candidate && self.hard.term == term
+    }
+
     /// Checks that the Readies have told everything. Call it only if the library has no Ready.
     pub fn check(&self, node: &RawNode<Store>) {
         require(self.soft == node.raft.soft_state(), "no Ready has the latest SoftState");
@@ -46,6 +50,17 @@ impl Announced {
 /// `advance_apply_to` would repair a wrong one.
 pub fn check_applied(node: &RawNode<Store>, applied: u64) {
     require(node.status().applied == applied, "the applied index differs from what was applied");
+}
+
+/// Checks that a Ready's entries follow each other, and its snapshot if it has one. The disk
+/// numbers entries by their positions, and so would repair a wrong index.
+pub fn check_entries(ready: &Ready) {
+    let indexes = || ready.entries().iter().map(|entry| entry.index);
+    let first = match ready.snapshot().get_metadata().index {
+        0 => indexes().next().unwrap_or_default(),
+        last_in_snapshot => last_in_snapshot + 1,
+    };
+    require(indexes().zip(first..).all(|(index, next)| index == next), "entries have a gap");
 }
 
 /// Delivers a tick, and checks its result: after false, an application may skip `has_ready`.
