@@ -18,7 +18,7 @@ type machine struct {
 	applied         uint64
 	lastCommand     uint64 // the index of the latest command or restored snapshot
 	persisted       uint64 // the index of its latest own snapshot since the last restore
-	hasGoneBack     bool   // the latest restore was older than the saved snapshot
+	hasGoneBack     bool   // the latest restore was older than its state, or the saved snapshot
 	delays          randomFaults
 	isWaiting       bool // true during the delay of a scenario's slow state machine
 	restores        int  // how often Restore has replaced the state
@@ -100,8 +100,8 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	}
 	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
+	m.hasGoneBack = restored.Index < max(m.applied, m.persisted, m.server.snapshots.saved)
 	m.applied, m.lastCommand, m.persisted = restored.Index, restored.Index, 0
-	m.hasGoneBack = restored.Index < m.server.snapshots.saved
 	m.restores++
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
 	// one's file, it takes an older one.
