@@ -70,11 +70,13 @@ func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.
 // StoreLogs saves entries, and returns once they are durable. Only then can the library read them.
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
 	if err := s.faults.oneIn(oddsForLog); err != nil {
-		s.node.ReportLeadership()
 		return err
 	}
 	first := entries[0].Index
 	if s.last != 0 && first != s.last+1 && s.IsMonotonic() {
+		if s.node.Options["promises"] == "checked" {
+			breakPromise(s.node, "a MonotonicLogStore gets a gap")
+		}
 		return fmt.Errorf("entry %d can't follow entry %d in a monotonic store", first, s.last)
 	}
 	unsaved := entries
@@ -104,7 +106,12 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return err
 	}
-	s.node.Save(s.removing(from, to, s.first))
+	change := s.removing(from, to, s.first)
+	// The disk would drop the later entries, too, and so repair the log at the next start.
+	if change.FirstIndex != 0 && to < s.last {
+		breakPromise(s.node, "DeleteRange leaves a gap after the snapshot")
+	}
+	s.node.Save(change)
 	s.remove(from, to)
 	return nil
 }

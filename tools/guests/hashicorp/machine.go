@@ -4,7 +4,6 @@ package main
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 
@@ -17,9 +16,21 @@ import (
 type machine struct {
 	server          *server
 	applied         uint64
+	lastCommand     uint64 // the index of the latest command or restored snapshot
+	persisted       uint64 // the index of its latest own snapshot since the last restore
+	hasGoneBack     bool   // the latest restore was older than its state, or the saved snapshot
+	delays          randomFaults
 	isWaiting       bool // true during the delay of a scenario's slow state machine
 	restores        int  // how often Restore has replaced the state
 	hasOpenSnapshot bool // the library hasn't released the latest FSMSnapshot
+}
+
+func newMachine(s *server) *machine {
+	m := &machine{server: s, lastCommand: s.Snapshot.Index}
+	if m.overlapsSnapshots() {
+		m.delays.begin()
+	}
+	return m
 }
 
 // Apply responds with the entry, so the caller can tell whether it got its own response.
@@ -55,6 +66,7 @@ func (m *machine) apply(entry *raft.Log) {
 	if entry.Type == raft.LogCommand {
 		m.server.requireAlways(wereProposed(entry.Extensions), "a command has wrong Extensions")
 		m.server.Apply(entry.Index, entry.Data)
+		m.lastCommand = entry.Index
 	}
 }
 
@@ -88,7 +100,8 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	}
 	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
-	m.applied = restored.Index
+	m.hasGoneBack = restored.Index < max(m.applied, m.persisted, m.server.snapshots.saved)
+	m.applied, m.lastCommand, m.persisted = restored.Index, restored.Index, 0
 	m.restores++
 	// At a start, Whitewater has restored the newest snapshot. But if the library can't read that
 	// one's file, it takes an older one.
@@ -101,17 +114,19 @@ func (m *machine) Restore(source io.ReadCloser) error {
 // Snapshot takes a state for each index that the snapshot may get, because Whitewater's states
 // contain their index. If entry 7 is the last command and entry 8 a barrier, the library chooses
 // 7 or 8, but doesn't tell the state machine whether it has passed that barrier.
-//
-// It fails if the saved snapshot is ahead, because Whitewater has no state for an earlier index.
-// Either a leader's snapshot isn't restored yet, or no command has followed that barrier.
 func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	s := m.server
 	s.requireAlways(!m.hasOpenSnapshot, "an FSMSnapshot is never released")
-	if m.applied < s.snapshots.saved {
+	first := max(m.applied, m.persisted)
+	if m.refusesSnapshotAt(first) {
 		return nil, errors.New("a newer snapshot is saved already")
 	}
-	states := map[uint64][]byte{m.applied: s.State(m.applied)}
-	for index := m.applied + 1; index <= *commitIndexOf(s.raft); index++ {
+	if m.hasSkippedCommand() {
+		breakPromise(s.Node, "a snapshot lacks a command")
+		return nil, errors.New("a command is missing")
+	}
+	states := map[uint64][]byte{first: s.State(first)}
+	for index := first + 1; index <= *commitIndexOf(s.raft); index++ {
 		entry := s.log.entries[index]
 		if entry == nil || entry.Type == raft.LogCommand {
 			break
@@ -121,22 +136,57 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 		}
 	}
 	m.hasOpenSnapshot = true
-	return frozenState{m, states}, nil
+	return frozenState{m, states, m.restores}, nil
+}
+
+// refusesSnapshotAt returns true by default if the saved snapshot is ahead. Either a leader's
+// snapshot isn't restored yet, or no command has followed the barrier at which it ends.
+//
+// With `fsm-snapshots overlapping`, it does so only if Whitewater may have no state for the index.
+// That is so after the library has restored an outdated snapshot. And if entry 10 is no command,
+// Whitewater may have passed it, and dropped the state at 9 for a leader's snapshot up to 10.
+func (m *machine) refusesSnapshotAt(index uint64) bool {
+	saved, next := m.server.snapshots.saved, m.server.log.entries[index+1]
+	if !m.overlapsSnapshots() {
+		return m.applied < saved
+	}
+	return index < saved && (m.hasGoneBack || next != nil && next.Type != raft.LogCommand)
+}
+
+// hasSkippedCommand returns true if the library has passed a configuration, but not a command
+// before it. Whitewater itself notices that only at the next command.
+func (m *machine) hasSkippedCommand() bool {
+	for index := m.lastCommand + 1; index <= m.applied; index++ {
+		if entry := m.server.log.entries[index]; entry != nil && entry.Type == raft.LogCommand {
+			return true
+		}
+	}
+	return false
+}
+
+func (m *machine) overlapsSnapshots() bool {
+	return m.server.Options["fsm-snapshots"] == "overlapping"
 }
 
 // frozenState implements raft.FSMSnapshot.
 type frozenState struct {
-	machine *machine
-	byIndex map[uint64][]byte
+	machine  *machine
+	byIndex  map[uint64][]byte
+	restores int // of the machine, when it took these states
 }
 
 func (f frozenState) Persist(sink raft.SnapshotSink) error {
-	index := sink.(interface{ index() uint64 }).index()
+	m, index := f.machine, sink.(interface{ index() uint64 }).index()
 	state, ok := f.byIndex[index]
 	if !ok {
-		return fmt.Errorf("there is no state for index %d", index)
+		breakPromise(m.server.Node, "a snapshot has another index than its state")
+		return errors.New("there is no state for this index")
 	}
 	f.checkMembers(sink)
+	if f.restores == m.restores {
+		m.persisted = index
+	}
+	m.delays.delay(oddsForSnapshots, longestSnapshot)
 	_, err := sink.Write(sim.Encode(savedState{index, state}))
 	return err
 }

@@ -9,6 +9,8 @@ import (
 	"time"
 
 	"github.com/hashicorp/raft"
+
+	"whitewater/sim"
 )
 
 // The adapter polls the library at this interval, and a promise counts as broken after this many
@@ -25,6 +27,9 @@ type promises struct {
 	// Whether the server leads according to each channel, and the state last seen by an Observer.
 	byLeaderCh, byNotifyCh bool
 	observedState          raft.RaftState
+	// Whether it has won an election since the latest news of LeaderCh, or led at that time. A
+	// brief leader moves LastContact before anybody has read that channel.
+	isElected bool
 	// The leader according to an Observer, and the followers of this server while it leads.
 	observedLeader raft.ServerAddress
 	observedPeers  map[raft.ServerID]bool
@@ -40,16 +45,18 @@ type openCall struct {
 func (s *server) require(isKept bool, reason string) {
 	if !isKept && s.promises.areChecked {
 		s.promises.areChecked = false
-		s.Fail("broken promise: " + reason)
+		breakPromise(s.Node, reason)
 	}
 }
 
 // requireAlways is like require, but doesn't depend on the option `promises`.
 func (s *server) requireAlways(isKept bool, reason string) {
 	if !isKept {
-		s.Fail("broken promise: " + reason)
+		breakPromise(s.Node, reason)
 	}
 }
+
+func breakPromise(n *sim.Node, reason string) { n.Fail("broken promise: " + reason) }
 
 // await makes a call and waits for its future. Meanwhile, checkCalls fails the run if the call
 // hangs on a server that doesn't lead. On a leader, it may take any time.
@@ -71,6 +78,7 @@ func (s *server) checkPromises() {
 	go func() {
 		for p.byLeaderCh = range s.raft.LeaderCh() {
 			s.traffic.noteContact()
+			p.isElected = s.raft.State() == raft.Leader
 		}
 	}()
 	go func() {
@@ -92,7 +100,7 @@ func (s *server) observe(o *raft.Observation) bool {
 	p := &s.promises
 	switch news := o.Data.(type) {
 	case raft.RaftState:
-		p.observedState = news
+		p.observedState, p.isElected = news, p.isElected || news == raft.Leader
 		clear(p.observedPeers) // a leader that steps down reports no removals
 		s.require(news != raft.Candidate || s.hasVote(s.ID) || s.traffic.openTimeoutNows > 0,
 			"a server without a vote stands for election")
@@ -158,11 +166,15 @@ func (s *server) requireSoon(isKept bool, reason string) {
 // checkCalls fails the run if a call stays open for mostIdlePolls on a server that doesn't lead.
 // Polls don't count while the state machine is busy, because it may yet answer the call.
 func (s *server) checkCalls(isApplying bool) {
-	if isApplying || s.raft.State() == raft.Leader {
-		return
+	if !isApplying && s.raft.State() != raft.Leader {
+		s.pollCalls(" does not return")
 	}
+}
+
+// pollCalls counts a poll against each open call. `complaint` follows the call's name in a failure.
+func (s *server) pollCalls(complaint string) {
 	for _, open := range s.promises.calls {
 		open.idlePolls++
-		s.require(open.idlePolls < mostIdlePolls, open.name+" does not return")
+		s.require(open.idlePolls < mostIdlePolls, open.name+complaint)
 	}
 }
