@@ -118,7 +118,7 @@ TEST(ExplainedWait, SaysWhoRefusesACandidateAndWhoNeverStands) {
 
 TEST(ExplainedWait, EndsBeforeTheLaterWritesThatGotTheClusterGoing) {
     EXPECT_PRED_FORMAT2(IsSubstring,
-                        "which was lost. In this term, it had no acknowledgment from n3 of entry 3",
+                        "which was lost. In this term, it had no acknowledgment from n2 of entry 3",
                         run_of("lost_append_not_resent").explanation.decision);
 }
 

@@ -79,14 +79,17 @@ TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     ExplainedRun run = explained(
         scenario_of("nodes 3\nmutation vote_before_persist\ndisk n2 n3 slow by 50ms\nelect n1\n"),
         1);
-    // Only the election remains, as if `--known` had excused the votes.
-    const auto is_other = [](const auto& found) { return found.id != "quorum_recount.votes"; };
-    std::erase_if(run.trace.findings, is_other);
-    raft::Findings election;
+    // `--known` excuses the votes. It doesn't excuse the election if the voters report their term
+    // only later, as another Raft may.
+    run.trace.known = {"persisted_before_sent"};
+    for (sim::Record& event : run.trace.records)
+        if (event.node != node(1) && (has_kind(event, kv::TraceKind::term_changed) ||
+                                      has_kind(event, kv::TraceKind::role_changed)))
+            event.kind = sim::Kind::timer_fired;
+    std::erase_if(run.trace.findings,
+                  [](const auto& finding) { return finding.id != "quorum_recount.votes"; });
     const kv::OfflineJudgement offline = kv::judge_offline(run.trace);
-    for (const raft::Violation& violation : offline.findings.all())
-        if (!is_other(violation)) election.add(raft::Check::quorum_recount, violation);
-    run.explanation = kv::explain(run.trace, {election, linearizability::Verdict{}});
+    run.explanation = kv::explain(run.trace, {offline.findings, linearizability::Verdict{}});
     EXPECT_PRED_FORMAT2(IsSubstring, "weren't durable when n2 and n3 sent them", run.text());
     EXPECT_FALSE(run.explanation.is_decision) << run.explanation.gist;
 }
