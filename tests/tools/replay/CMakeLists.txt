@@ -14,7 +14,8 @@ set(quick_parts states stage details start)
 foreach(part
     template engine states module content words stage session damaged page panels layout investigate
     watch watch_panels places pictures membership links details recording campaign
-    start captions messages cause tour exports opening why lecture timeout spotlight)
+    start captions messages cause tour exports opening why lecture timeout spotlight
+    spotlight_layout)
   if(NOT (part IN_LIST quick_parts OR ci IN_LIST running_tiers))
     whitewater_left_to(ci page/${part} page)
     continue()
@@ -29,5 +30,5 @@ set_tests_properties(page/damaged page/page page/panels page/layout page/picture
   PROPERTIES RESOURCE_LOCK browser TIMEOUT 1500)
 set_tests_properties(page/investigate page/watch page/watch_panels page/places page/links
   page/campaign page/messages page/cause page/exports page/opening page/why page/lecture
-  page/spotlight
+  page/spotlight page/spotlight_layout
   PROPERTIES RESOURCE_LOCK other_browser TIMEOUT 1500)

@@ -188,7 +188,8 @@ async function labelsOf(steps, choose, settings = 'nodes 3') {
   const evidence = [choose(last, run)].flat();
   assert.ok(evidence.every(Boolean), `no such event in ${steps}`);
   const report = { exit: 1, findings: [], cause: evidence.at(-1), opening: { evidence, gist: '' } };
-  const model = { run, report, spotlight: new parts.Spotlight(run, report, report.cause), verdictEvent: report.cause };
+  const spotlight = new parts.Spotlight(run, report, report.cause);
+  const model = { run, report, spotlight, servers: run.servers, verdictEvent: report.cause };
   return {
     links: model.spotlight.faults.map((link) => parts.faultLabel(model, link).lines[0]).join('\n'),
     events: parts.eventLabels(model, 'full').flatMap(({ lines }) => lines).join('\n'),

@@ -9,12 +9,14 @@ import { type Action, actionsOf, keyLabel } from './actions.js';
 import { type Mode, modeNames } from './axis.js';
 import { ClusterView } from './cluster.js';
 import { Inspector } from './inspector.js';
+import { leastHeight } from './lanes.js';
 import { LogsView } from './logs_view.js';
 import { type Layer, layers, type Model, type Panel } from './model.js';
 import type { Host, Page } from './page.js';
 import { Palette } from './palette.js';
 import { Player } from './player.js';
 import { SpaceTimeView } from './spacetime_view.js';
+import { eventLabels } from './spotlight_labels.js';
 import { TableView } from './table.js';
 import { showVerdict } from './verdict_bar.js';
 
@@ -176,8 +178,6 @@ export class App implements Page {
     const isTable = view.panel === 'table';
     const height = isTable ? 320 : Math.min(320, 88 + 32 * run.servers.length);
     this.element.style.setProperty('--logs', `${height}px`);
-    this.element.style.setProperty('--servers', String(run.servers.length));
-    this.element.style.setProperty('--faults', String(this.model.spotlight.faults.length));
     this.element.classList.toggle('without-cluster', !view.showsCluster);
     this.element.classList.toggle('without-panel', view.panel === 'none');
     byId('show-cluster').ariaPressed = String(view.showsCluster);
@@ -193,6 +193,8 @@ export class App implements Page {
     const { axisBox, model, searchBox } = this;
     axisBox.append(...model.modes.map((mode) => h('option', { value: mode }, modeNames[mode])));
     axisBox.addEventListener('change', () => model.set({ axis: axisBox.value as Mode }));
+    this.element.style.setProperty('--diagram',
+      `${leastHeight(model, eventLabels(model, 'brief'), 0)}px`);
     byId('show-all').hidden = model.spotlight.isEmpty;
     byId('legend').append(...diagramLegend(model.run, model.spotlight));
     byId('layers').append(...layers.map((layer) =>

@@ -129,8 +129,7 @@ function drawLane(picture: Picture, lane: Lane): void {
   const { axis, run } = model;
   const x = (seq: Seq) => layout.x(axis.position(seq));
   const end = (s: { to: Seq }) => (s.to === run.last ? layout.x(axis.total) : x(s.to));
-  const top = lane.y - lane.height / 2;
-  pen.line(layout.left, top, layout.width, top, { stroke: theme.line, width: 1, alpha: 0.7 });
+  pen.line(layout.left, lane.top, layout.width, lane.top, { stroke: theme.line, width: 1, alpha: 0.7 });
   const terms = stretches(picture, lane.address, 'term').filter((s) => s.value !== 0);
   for (const s of terms) drawTerm(picture, lane, s, x(s.from), end(s));
   const ups = stretches(picture, lane.address, 'up');
@@ -145,8 +144,7 @@ function drawLane(picture: Picture, lane: Lane): void {
 
 function drawTerm(
   { pen, theme }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
-  const top = lane.y - lane.height / 2 + 2;
-  pen.rect(x1, top, Math.max(1, x2 - x1), lane.height - 3, {
+  pen.rect(x1, lane.top + 2, Math.max(1, x2 - x1), lane.bottom - lane.top - 3, {
     fill: termColor(theme, s.value), alpha: 0.4,
   });
 }
@@ -164,10 +162,10 @@ function nameTerms(picture: Picture, lane: Lane): void {
 
 function nameTerm(
   { pen, theme, layout, labels }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
-  const top = lane.y - lane.height / 2 + 2;
+  const top = lane.top + 2;
   const at = Math.max(x1, layout.left) + 4;
   const room = Math.min(x2, layout.width) - at - 2;
-  if (room < 24 || lane.height <= 28) return;
+  if (room < 24 || lane.y - lane.top <= 14) return;
   const style = { color: theme.quiet, size: 9.5 };
   const name = `term ${s.value}`;
   const width = pen.measure(name, style);
@@ -194,8 +192,8 @@ function drawRole(
 
 function drawStopped(
   { pen, theme, labels, layout }: Picture, lane: Lane, what: string, x1: number, x2: number): void {
-  const top = lane.y - lane.height / 2 + 2;
-  pen.rect(x1, top, Math.max(2, x2 - x1), lane.height - 3, { fill: theme.paper, alpha: 0.85 });
+  pen.rect(x1, lane.top + 2, Math.max(2, x2 - x1), lane.bottom - lane.top - 3,
+    { fill: theme.paper, alpha: 0.85 });
   pen.line(x1, lane.y, x2, lane.y, { stroke: theme.quiet, width: 1.5, dash: [3, 4] });
   // Center the text in the visible part.
   const middle = (Math.max(x1, layout.left) + Math.min(x2, layout.width)) / 2;
@@ -315,15 +313,15 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
     draw(x, lane);
     point(picture, seq, x, lane.y);
   };
-  // Writes text above or below the lane's center, wherever there is room.
-  const label = (x: number, y: number, words: string) => {
+  // Writes text above or below the lane's line, wherever the lane has room.
+  const label = (x: number, { y, top, bottom }: Lane, words: string) => {
     const style = { color: theme.violation, size: 10 };
     const width = pen.measure(words, style);
     // The text must be to the right of its symbol. On the left, it would seem to be earlier.
     if (x + width > layout.width) return;
-    const away = [-11, 13, -23, 25].find((each) =>
-      picture.labels.take(x, x + width + 6, y + each));
-    if (away !== undefined) pen.text(x, y + away, words, style);
+    const row = [y - 10, y + 13, y - 23, y + 25].find((one) =>
+      one > top && one < bottom && picture.labels.take(x, x + width + 6, one));
+    if (row !== undefined) pen.text(x, row, words, style);
   };
   const by: Record<string, (seq: Seq) => void> = {
     vote: (seq) => events.peer[seq] !== 0 && at(seq, (x, { y }) =>
@@ -331,14 +329,14 @@ function markers(picture: Picture): ((seq: Seq) => void)[] {
     commit: (seq) => at(seq, (x, { y }) => commitMark(pen, theme, { x, y })),
     crash: (seq) => at(seq, (x, { y }) => bolt(pen, { x, y }, 9, theme.fault)),
     recovered: (seq) => at(seq, (x, { y }) => drawIcon(pen, theme, 'heal', { x, y })),
-    truncate: (seq) => at(seq, (x, { y }) => {
-      truncationMark(pen, theme, { x, y });
-      label(x + 4, y, `✂ from ${events.a[seq]}`);
+    truncate: (seq) => at(seq, (x, lane) => {
+      truncationMark(pen, theme, { x, y: lane.y });
+      label(x + 4, lane, `✂ from ${events.a[seq]}`);
     }),
-    disk_lost: (seq) => at(seq, (x, { y }) => {
+    disk_lost: (seq) => at(seq, (x, lane) => {
       const lost = events.a[seq] - events.b[seq];
       const file = run.names.labelWord(events.kind[seq], events.label[seq]);
-      if (lost > 0) label(x + 8, y, `lost ${lost} B of ${file}`);
+      if (lost > 0) label(x + 8, lane, `lost ${lost} B of ${file}`);
     }),
     pause: (seq) => at(seq, (x, { y }) => {
       pen.rect(x - 3, y - 6, 2, 12, { fill: theme.ink });

@@ -57,8 +57,7 @@ export function drawPartitions(picture: Picture, dimPen: Pen): void {
     for (let row = 1; row < servers.length; ++row) {
       const end = run.faults.endOfSeparation(partition, servers.slice(row - 1, row + 1));
       if (end < first) continue;
-      const lane = layout.lanes.get(servers[row])!;
-      const y = lane.y - lane.height / 2;
+      const y = layout.lanes.get(servers[row])!.top;
       const x1 = Math.max(layout.left, xOf(picture, partition.on));
       const x2 = Math.min(layout.width, xOf(picture, Math.min(end, run.last)));
       const pen = model.spotlight.has(partition) ? picture.pen : dimPen;

@@ -55,7 +55,7 @@ export function drawClients(picture: Picture): void {
 // Returns the box from the call to the return.
 export function barOf(picture: Picture, { client, invoke, result }: Operation): Box {
   const lane = picture.layout.lanes.get(client)!;
-  const height = Math.max(lane.height * 0.6, lane.height - 7);
+  const height = Math.max(Math.min(lane.height * 0.9, 13), lane.height - 7);
   const x = xOf(picture, invoke);
   const width = Math.max(narrowest, xOf(picture, result || picture.model.run.last) - x);
   return { x, y: lane.y - height / 2, width, height };
@@ -64,15 +64,14 @@ export function barOf(picture: Picture, { client, invoke, result }: Operation): 
 // Writes an operation in its bar, or else beside it, between `free` and `next`. Only if all that
 // is too narrow, the text is cut. Returns where the bar or the text ends.
 function nameOperation(picture: Picture, operation: Operation, free: number, next: number): number {
-  const { model, pen, theme, layout, labels } = picture;
+  const { pen, theme, layout, labels } = picture;
   const bar = barOf(picture, operation);
   const left = Math.max(bar.x, layout.left - 4);
   const right = Math.min(bar.x + bar.width, layout.width);
   const end = Math.min(next, layout.width);
-  if (bar.height <= 6 || end - free < 30 || model.spotlight.operations.includes(operation))
-    return right;
+  if (bar.height < 9 || end - free < 30) return right;
   const words = outcomeText(operation);
-  const style = { color: theme.message.client, size: bar.height < 9 ? 9 : 11, weight: 500 };
+  const style = { color: theme.message.client, size: bar.height < 13 ? 9 : 11, weight: 500 };
   const width = pen.measure(words, style) + 10;
   const y = bar.y + bar.height / 2;
   const places = [[left, right], [right, end], [Math.max(free, left - width), left], [left, end]]

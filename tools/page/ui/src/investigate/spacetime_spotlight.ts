@@ -3,40 +3,26 @@
 import type { Box, Place } from '../drawing/geometry.js';
 import { bolt, cross } from '../drawing/shapes.js';
 import type { Seq } from '../engine/trace.js';
-import { boxFor, drawBox, placeBox } from './callouts.js';
+import { boxFor, drawBox } from './callouts.js';
 import { type Picture, point, xOf } from './drawing.js';
 import { extentOf } from './spacetime_faults.js';
 import { barOf } from './spacetime_inputs.js';
-import { eventLabels, faultLabel, type Label } from './spotlight_labels.js';
+import { faultLabel, type Label } from './spotlight_labels.js';
 import type { Influence } from './spotlight_influence.js';
 
 // Reserves room for the labels, so that other text avoids them. Returns a function that draws.
 export function planSpotlight(picture: Picture): () => void {
-  const { model, pen, theme, layout, first, last } = picture;
+  const { model, pen, theme, layout } = picture;
   const { arrivals, operations } = model.spotlight;
-  const labels = eventLabels(model, layout.width < 600 ? 'brief' : 'full')
-    .filter(({ seq }) => seq >= first && seq <= last);
   const bars = operations.map((operation) => barOf(picture, operation));
-  const taken = labels.map(({ seq }) => placeOf(picture, seq))
-    .map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
-  const arrows = arrivals.map((end) => endsOf(picture, end));
-  const callouts = labels.flatMap((whole) => {
-    const otherBars =
-      bars.filter((_, i) => operations[i].op !== model.run.trace.events.op[whole.seq]);
-    const avoided = { taken: [...taken, ...otherBars], arrows };
-    // On a small screen, there may be room only for the first line, or only for the number.
-    for (let count = whole.lines.length; count >= (whole.number > 0 ? 0 : 1); --count) {
-      const label = { ...whole, lines: whole.lines.slice(0, count) };
-      const event = placeOf(picture, label.seq);
-      const box = placeBox(picture, boxFor(picture, label), event, avoided);
-      if (!box) continue;
-      taken.push(box);
-      return [{ label, box }];
-    }
-    return [];
-  });
-  for (const { x, y, width, height } of taken)
-    for (let row = y + 4; row < y + height; row += 6) picture.labels.reserve(x, x + width, row);
+  const callouts = [...layout.labelRows].map(([label, y]) => {
+    const box = boxFor(picture, label);
+    // A box ends at its event, so the lines to the boxes of later events pass on its right.
+    const right = Math.min(xOf(picture, label.seq) + 12, layout.width - 3);
+    return { label, box: { ...box, x: Math.max(layout.left - 4, right - box.width), y } };
+  }).filter(({ box }) => box.y >= layout.top && box.y + box.height <= layout.bottom);
+  for (const { box: { x, y, width, height } } of callouts)
+    for (let row = y + height - 8; row > y + 3; row -= 3) picture.labels.reserve(x, x + width, row);
   return () => {
     for (const [influence, y] of layout.spotlightRows) drawInfluence(picture, influence, y);
     pen.clip(0, layout.top, layout.width, layout.bottom, () => {
@@ -56,14 +42,10 @@ function placeOf(
   return { x: xOf(picture, seq), y: Math.max(top, Math.min(bottom, lanes.get(node)?.y ?? top)) };
 }
 
-function endsOf(picture: Picture, end: Seq): Place[] {
-  const { msg, peer } = picture.model.run.trace.events;
-  return [placeOf(picture, msg[end]), placeOf(picture, end, peer[msg[end]])];
-}
-
 function drawArrow(picture: Picture, end: Seq): void {
   const { model, pen, theme } = picture;
-  const [from, to] = endsOf(picture, end);
+  const { msg, peer } = model.run.trace.events;
+  const [from, to] = [placeOf(picture, msg[end]), placeOf(picture, end, peer[msg[end]])];
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const behind = (length: number, turn = 0): [number, number] =>
     [to.x - length * Math.cos(angle + turn), to.y - length * Math.sin(angle + turn)];

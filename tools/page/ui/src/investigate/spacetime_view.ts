@@ -202,7 +202,7 @@ export class SpaceTimeView {
     const { model, layout } = this;
     if (event.offsetX < layout.left - 8) {
       const lane = [...layout.lanes.values()]
-        .find((l) => Math.abs(l.y - event.offsetY) < l.height / 2);
+        .find(({ top, bottom }) => event.offsetY > top && event.offsetY < bottom);
       if (!lane || !model.run.servers.includes(lane.address)) return;
       return model.inspect({ node: lane.address, tab: 'node' });
     }

@@ -77,7 +77,7 @@ export class Spotlight {
   }
 
   // Returns the delivery or loss of the message that an event is about or reacts to, or 0.
-  private arrivalOf(seq: Seq): Seq {
+  arrivalOf(seq: Seq): Seq {
     const { run } = this;
     if (run.kindName(seq) === 'send') return run.messages.end[seq];
     const isArrival = (event: Seq) => ['deliver', 'drop'].includes(run.kindName(event));

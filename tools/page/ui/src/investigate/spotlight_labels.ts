@@ -17,15 +17,20 @@ export interface Label {
   isSolid: boolean;
 }
 
-const oneLine = /\S.{0,57}(?=\s|$)|\S{58}/g;
-const mostWrappedLines = 4;
+export interface EventLabel extends Label {
+  node: number; // whose lane has the label
+  isAbove: boolean; // relative to that lane's line
+}
+
+const oneLine = /\S.{0,79}(?=\s|$)|\S{80}/g;
+const mostWrappedLines = 3;
 
 // Returns the labels of the events on the lanes, the decisive one first. Brief labels leave out the
 // details, which would cover the lanes of a small screen.
 export function eventLabels(
-  { run, report, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): Label[] {
+  { run, report, servers, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): EventLabel[] {
   const { arrivals, decisive, events, operations, server, staleRead } = spotlight;
-  const { op, time } = run.trace.events;
+  const { msg, node, op, peer, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
     : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
@@ -51,14 +56,23 @@ export function eventLabels(
     return [
       ...title, contentsOf(run, seq), remarksOn(run, seq).join(', '), heading,
       ...seq === decisive && !(isFailure && seq === harm) ? gist : [],
-      ...seq === harm ? wrapped(harmText) : [],
+      // The page's title already names the harm.
+      ...seq === harm && (isFailure || !heading) ? wrapped(harmText) : [],
       seq === staleRead ? 'It misses a write that was already acknowledged' : '',
       seq === decisive && lacksFault ? 'No fault is linked to these events' : '',
     ];
   };
+  // Chooses the side that the event's message doesn't cross. Clients are above the servers.
+  const isAbove = (seq: Seq) => {
+    const send = msg[seq === decisive ? spotlight.input : spotlight.arrivalOf(seq)];
+    const other = node[send] === node[seq] ? peer[send] : node[send];
+    return !servers.includes(node[seq]) || servers.indexOf(other) > servers.indexOf(node[seq]);
+  };
+  const lanes = [...run.clients, ...servers];
   const seqs = [...new Set([decisive, ...events, ...unlisted])];
   return seqs.filter((seq) => seq > 0 && !hasRow(seq)).map((seq) => ({
     seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
+    node: lanes.includes(node[seq]) ? node[seq] : lanes[0], isAbove: isAbove(seq),
     tone: [decisive, harm, staleRead].includes(seq) ? 'bad' : 'accent',
     lines: linesOf(seq).filter(Boolean),
   }));
