@@ -99,7 +99,7 @@ test('on a wide screen, the diagram fills the center, and the servers are evenly
     });
     const box = await page.locator('#picture').boundingBox();
     assert.ok(box.width > width / 2 && right > box.width * 0.95, `the run ends at ${right} of ${box.width}`);
-    assert.ok(bottom > box.height * 0.9 && Math.max(...lanes.map(({ y }) => y)) > box.height * 0.8);
+    assert.ok(bottom > box.height * 0.9 && lanes.at(-1).bottom > box.height * 0.9);
     const side = (a, b) => Math.hypot(places[a].x - places[b].x, places[a].y - places[b].y);
     const sides = places.slice(1).map((_, i) => side(i, i + 1));
     assert.ok(Math.max(...sides) < Math.min(...sides) * 1.02, `evenly spaced: ${sides}`);

@@ -38,7 +38,7 @@ const spotlightHeight = 28;
 const stepsBottom = 24; // where the row of scenario steps ends
 const gap = 6; // between clients and servers
 const flagHeight = 12; // below the last lane, for the name of the violation
-const labelGap = 4;
+const labelGap = 3;
 const comfortable = 32; // clients get only their minimum until servers have this height
 const least = { server: 22, client: 12 };
 
@@ -59,7 +59,8 @@ function roomFor(labels: Label[], width: number): number {
 
 // Returns the least height of the diagram at which the lanes have these labels and don't scroll.
 export function leastHeight({ run, spotlight }: Model, labels: Label[], width: number): number {
-  return stepsBottom + spotlight.faults.length * spotlightHeight + gap + flagHeight + rulerHeight +
+  const faults = spotlight.faults.length * spotlightHeight || faultHeight + 4;
+  return stepsBottom + faults + gap + flagHeight + rulerHeight +
     run.clients.length * least.client + run.servers.length * least.server + roomFor(labels, width);
 }
 

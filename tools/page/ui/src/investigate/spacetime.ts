@@ -162,7 +162,7 @@ function nameTerms(picture: Picture, lane: Lane): void {
 
 function nameTerm(
   { pen, theme, layout, labels }: Picture, lane: Lane, s: Stretch, x1: number, x2: number): void {
-  const top = lane.top + 2;
+  const top = Math.max(lane.top, lane.y - Math.max(lane.height / 2, 26)) + 2;
   const at = Math.max(x1, layout.left) + 4;
   const room = Math.min(x2, layout.width) - at - 2;
   if (room < 24 || lane.y - lane.top <= 14) return;
