@@ -187,7 +187,7 @@ async function labelsOf(steps, choose, settings = 'nodes 3') {
     run.kinds.byNode(kind)(node).findLast((seq) => !label || run.label(seq) === label);
   const evidence = [choose(last, run)].flat();
   assert.ok(evidence.every(Boolean), `no such event in ${steps}`);
-  const report = { exit: 1, findings: [], cause: evidence.at(-1), opening: { evidence, gist: '' } };
+  const report = { exit: 1, findings: [], cause: evidence.at(-1), opening: { evidence, gist: 'It errs.', heading: 'the cause' } };
   const spotlight = new parts.Spotlight(run, report, report.cause);
   const model = { run, report, spotlight, servers: run.servers, verdictEvent: report.cause };
   return {
@@ -293,6 +293,24 @@ test('a message is called overtaken only if a later one of its sender has arrive
     .sort((one, other) => run.messages.transitTime(one) - run.messages.transitTime(other)).at(-1);
   assert.match((await labelsOf(steps, slowest)).events, /overtaken by a later message/);
   assert.doesNotMatch((await labelsOf(steps, (last) => last(3, 'deliver'))).events, /overtaken/);
+});
+
+test('of two late messages, the one behind the decision is named, and its fault comes first', async () => {
+  const steps = 'wait 100ms\nhold append_entries #1 from n1 to n2 for 150ms\nhold append_entries #1 from n1 to n3 for 200ms\nwait 1s';
+  const slowest = (run, node) => run.kinds.byNode('deliver')(node)
+    .slice().sort((one, other) => run.messages.transitTime(one) - run.messages.transitTime(other)).at(-1);
+  const { events, links } = await labelsOf(steps, (_, run) =>
+    [slowest(run, 2), slowest(run, 3), run.eventsAt(3).find((seq) => run.trace.events.cause[seq] === slowest(run, 3))]);
+  assert.match(links, /^hold .* to n3 .*\nhold .* to n2 /);
+  assert.match(events, /n3 gets n1’s append entries\n.*\nlate: .*\nThe deciding message\nn2 gets/);
+  assert.equal(events.match(/The deciding/g).length, 1);
+});
+
+test('without a message, the write behind a decision or before a crash is named', async () => {
+  assert.match((await labelsOf('', lastElection, 'nodes 1')).events, /n1 has persisted term 1, vote for n1.*\nThe deciding write/);
+  const restart = 'c1 put x 1 via n1 -> ok\nwait 100ms\ncrash n3\nrestart n3';
+  assert.match((await labelsOf(restart, (last) => last(3, 'recovered'))).events, /log up to 2\nIts last completed write/);
+  assert.doesNotMatch((await labelsOf(restart, (last) => last(1, 'timer_fired'))).events, /persisted|deciding/);
 });
 
 test('the decisive label has the gist or the failure’s message, except on a phone', async () => {

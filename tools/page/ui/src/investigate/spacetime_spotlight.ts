@@ -49,14 +49,14 @@ function drawArrow(picture: Picture, end: Seq): void {
   const angle = Math.atan2(to.y - from.y, to.x - from.x);
   const behind = (length: number, turn = 0): [number, number] =>
     [to.x - length * Math.cos(angle + turn), to.y - length * Math.sin(angle + turn)];
-  pen.circle(from.x, from.y, 3.5, { fill: theme.accent });
-  pen.line(from.x, from.y, ...behind(12), { stroke: theme.accent, width: 2.5 });
+  const color = end === model.spotlight.input ? theme.bad : theme.accent;
+  pen.circle(from.x, from.y, 3.5, { fill: color });
+  pen.line(from.x, from.y, ...behind(12), { stroke: color, width: 2.5 });
   if (model.run.kindName(end) === 'drop') cross(pen, ...behind(12), 6, theme.violation, 2.5);
-  else pen.poly([...behind(4), ...behind(18, 0.33), ...behind(18, -0.33)], { fill: theme.accent });
+  else pen.poly([...behind(4), ...behind(18, 0.33), ...behind(18, -0.33)], { fill: color });
   // A stretched axis separates the arrival from the reaction, although they are simultaneous.
   const reaction = model.spotlight.events.find((seq) => model.run.trace.events.cause[seq] === end);
-  if (reaction)
-    pen.line(to.x, to.y, xOf(picture, reaction), to.y, { stroke: theme.accent, width: 2.5 });
+  if (reaction) pen.line(to.x, to.y, xOf(picture, reaction), to.y, { stroke: color, width: 2.5 });
   picture.hits.push({ seq: end, ...from, x2: to.x, y2: to.y });
 }
 

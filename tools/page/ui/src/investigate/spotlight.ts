@@ -16,6 +16,7 @@ export class Spotlight {
   readonly end: Seq; // the harm or the last event; nothing later can have caused either
   readonly server: number; // of the decisive event; 0: the explanation names no cause
   readonly input: Seq; // the delivery that led to the decisive event; 0: none is known
+  readonly write: Seq; // without such a delivery, the write that did; 0: none is known
   readonly arrivals: Seq[]; // the delivery or loss of each message
   readonly staleRead: Seq; // on a server, if only a client's answer is decisive; 0: none is known
   readonly operations: Operation[];
@@ -33,6 +34,7 @@ export class Spotlight {
     const isCause = report.opening?.gist && this.decisive === report.cause;
     this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
     this.input = this.inputBehind(this.decisive);
+    this.write = this.input === 0 ? this.writeBehind(this.decisive) : 0;
     this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
@@ -43,7 +45,7 @@ export class Spotlight {
     this.staleRead = run.kindName(this.decisive) === 'result' ? this.findStaleRead() : 0;
     this.faults = influencesOn(run, this);
     this.anchors = distinct([
-      ...events, this.staleRead,
+      ...events, this.staleRead, this.write,
       ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
       ...this.operations.map(({ invoke }) => invoke),
       ...this.faults.flatMap(({ fault, seq }) => [seq, fault.lasts && seq > 0 ? 0 : fault.on]),
@@ -101,6 +103,14 @@ export class Spotlight {
       if (kind === 'boot' || (kind === 'timer_fired' && !needsMessage)) break;
     }
     return 0;
+  }
+
+  // Returns the write at whose completion a server acts, or the last one before it recovers, or 0.
+  private writeBehind(seq: Seq): Seq {
+    const { cause, node } = this.run.trace.events;
+    if (!isServer(node[seq])) return 0;
+    const write = lastEvent(this.run, [node[seq], seq], 'persisted');
+    return cause[write] === cause[seq] || this.run.kindName(seq) === 'recovered' ? write : 0;
   }
 }
 

@@ -45,7 +45,9 @@ export function influencesOn(run: Run, evidence: Evidence): Influence[] {
     ['send', 'deliver', 'match'].includes(run.kindName(decisive));
   const restart = recentCrash(run, decisive);
   const found = [
-    ...arrivals.filter((end) => !isAwaitedSnapshot(run, end)).flatMap(onArrival),
+    // The last message before the decision has the closest link.
+    ...arrivals.filter((end) => end <= decisive && !isAwaitedSnapshot(run, end))
+      .reverse().flatMap(onArrival),
     ...atServer(staleEntryCauses), ...atServer(snapshotCauses),
     ...crashes(run, evidence), ...cutsOff(run, evidence), ...recentPause(run, decisive),
     ...actions.flatMap((seq) => slowing(run, seq, decisive)),

@@ -7,6 +7,7 @@ import { failureTitle } from '../engine/verdict.js';
 import { eventText, lossText, messageText, operationText, outcomeText } from '../engine/words.js';
 import { headingOf } from '../panels/explanation.js';
 import type { Model } from './model.js';
+import type { Spotlight } from './spotlight.js';
 import { type Influence, lastEvent } from './spotlight_influence.js';
 
 export interface Label {
@@ -25,21 +26,21 @@ export interface EventLabel extends Label {
 const oneLine = /\S.{0,79}(?=\s|$)|\S{80}/g;
 const mostWrappedLines = 3;
 
-// Returns the labels of the events on the lanes, the decisive one first. Brief labels leave out the
+// Returns the labels of the events on the lanes, the most important first. Brief labels leave out the
 // details, which would cover the lanes of a small screen.
 export function eventLabels(
   { run, report, servers, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): EventLabel[] {
-  const { arrivals, decisive, events, operations, server, staleRead } = spotlight;
+  const { arrivals, decisive, events, input, operations, server, staleRead, write } = spotlight;
   const { msg, node, op, peer, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
     : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
+  // A client's request already has the label of its operation.
+  const trigger = op[input] === 0 ? input || write : 0;
   const unlisted = [
     staleRead,
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
     ...arrivals.filter((end) => end <= spotlight.end && remarksOn(run, end).length > 0),
-    // A client's request already has the label of its operation.
-    op[spotlight.input] === 0 ? spotlight.input : 0,
   ];
   const lacksFault = spotlight.faults.length === 0 && run.kindName(decisive) !== 'requested' &&
     run.faults.between(1, decisive).length > 0;
@@ -54,7 +55,8 @@ export function eventLabels(
     const heading = seq === decisive && server !== 0 ? headingOf(report.opening!) : '';
     if (size === 'brief') return [...title, heading];
     return [
-      ...title, contentsOf(run, seq), remarksOn(run, seq).join(', '), heading,
+      ...title, contentsOf(run, seq), remarksOn(run, seq).join(', '),
+      heading || (seq === trigger ? triggerHeading(run, spotlight) : ''),
       ...seq === decisive && !(isFailure && seq === harm) ? gist : [],
       // The page's title already names the harm.
       ...seq === harm && (isFailure || !heading) ? wrapped(harmText) : [],
@@ -64,18 +66,25 @@ export function eventLabels(
   };
   // Chooses the side that the event's message doesn't cross. Clients are above the servers.
   const isAbove = (seq: Seq) => {
-    const send = msg[seq === decisive ? spotlight.input : spotlight.arrivalOf(seq)];
+    const send = msg[seq === decisive ? input : spotlight.arrivalOf(seq)];
     const other = node[send] === node[seq] ? peer[send] : node[send];
     return !servers.includes(node[seq]) || servers.indexOf(other) > servers.indexOf(node[seq]);
   };
   const lanes = [...run.clients, ...servers];
-  const seqs = [...new Set([decisive, ...events, ...unlisted])];
+  const seqs = [...new Set([decisive, trigger, ...events, ...unlisted])];
   return seqs.filter((seq) => seq > 0 && !hasRow(seq)).map((seq) => ({
     seq, number: events.indexOf(seq) + 1, isSolid: seq === decisive,
     node: lanes.includes(node[seq]) ? node[seq] : lanes[0], isAbove: isAbove(seq),
-    tone: [decisive, harm, staleRead].includes(seq) ? 'bad' : 'accent',
+    tone: [decisive, trigger, harm, staleRead].includes(seq) ? 'bad' : 'accent',
     lines: linesOf(seq).filter(Boolean),
   }));
+}
+
+// Says how the message or the write behind the decisive event relates to it.
+function triggerHeading(run: Run, { decisive, input, server }: Spotlight): string {
+  if (server === 0) return '';
+  if (run.kindName(decisive) === 'recovered') return 'Its last completed write before the crash';
+  return `The deciding ${input > 0 ? 'message' : 'write'}`;
 }
 
 // Breaks a text into lines between its words, and cuts what doesn't fit.
