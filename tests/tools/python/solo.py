@@ -69,7 +69,8 @@ class Solo(ww.Server):
         if way == "asked":
             index, state = self.applied, ww.state(self.applied)
         snapshot = ww.Snapshot(index, self.disk.term_at(index), state, b"mine")
-        self.disk.save(snapshot=snapshot, keeps_log=way == "apart")
+        members = ww.Members([1], [3], [2]) if way == "joint" else self.start.members
+        self.disk.save(snapshot=snapshot, keeps_log=way == "apart", snapshot_members=members)
         self.disk.save(compact_index=index - 2)
         print("kept", index + 1 - self.disk.first_index)
 
@@ -116,6 +117,6 @@ class Service(Solo):
 
 server = globals()[sys.argv[1]]
 ww.serve(server, ww.Raft(
-    "solo", supports=server.supports, options={"snapshots": ["plain", "apart", "asked"]},
+    "solo", supports=server.supports, options={"snapshots": ["plain", "apart", "asked", "joint"]},
     requests=server.requests, operations=["sweep"],
     bootstrap_entry=lambda members: ww.Entry(1, bytes(members), ww.EntryKind.CONFIGURATION)))

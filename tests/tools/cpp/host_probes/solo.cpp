@@ -78,6 +78,13 @@ class Solo : public ww::Server {
         append({status_.term, command});
     }
 
+    void on_snapshot(ww::Index index, const std::string& state) override {
+        ww::Save save{status_.term, 1};
+        save.snapshot = {index, log_[index - 1].term, state};
+        save.snapshot_members = {{1, 1}, {2, 1}};  // n2 is no member
+        host_.save(save);
+    }
+
     void on_saved(ww::SaveId save) override {
         if (save == new_term_save_ && status_.role == ww::Role::follower) ++status_.term;
     }
@@ -162,5 +169,6 @@ const ww_raft* whitewater_raft() {
     if (host_probes::is_chosen("bootstrap")) raft.bootstrap_entry = host_probes::first_entry;
     if (host_probes::is_chosen("add_learner"))
         raft.supports = WW_SUPPORTS_MEMBERSHIP | WW_SUPPORTS_LEARNERS;
+    if (host_probes::is_chosen("snapshot")) raft.supports = WW_SUPPORTS_SNAPSHOTS;
     return ww::describe<host_probes::Solo>(raft);
 }

@@ -1,12 +1,16 @@
 package probe;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
+import whitewater.Entry;
 import whitewater.Host;
+import whitewater.Member;
 import whitewater.Message;
 import whitewater.Serial;
+import whitewater.Snapshot;
 
 /** What ends a server or a run. */
 final class Mistakes {
@@ -26,6 +30,15 @@ final class Mistakes {
           throw new IllegalStateException("two leaders");
         },
         host.newExecutor());
+  }
+
+  static void savesMemberZero(Host host) {
+    host.disk().save().vote(1, 0).append(1, List.of(Entry.noop(1))).sync();
+    host.disk()
+        .save()
+        .snapshot(new Snapshot(1, 1, host.state(1), new byte[0]))
+        .snapshotMembers(List.of(new Member(1, true), new Member(0, false, true)))
+        .sync();
   }
 
   static void logsFailure(Host host) {

@@ -72,6 +72,9 @@ struct Save {
     std::map<std::string, std::string> keys{};  // anything else; an empty value removes its key
     bool keeps_log = false;                     // the snapshot leaves the log as it is
     Index compact_index = 0;                    // first removes the entries up to here
+    // The members that the library has put into `snapshot`, for the check snapshot_members. They
+    // aren't stored, so keep them in the snapshot's metadata, too.
+    std::vector<Member> snapshot_members{};
 };
 
 struct Start {

@@ -43,6 +43,8 @@ class SaveView {
         view_.key_count = keys_.size();
         view_.keeps_log = save.keeps_log ? 1 : 0;
         view_.compact_index = save.compact_index;
+        view_.snapshot_members = save.snapshot_members.data();
+        view_.snapshot_member_count = save.snapshot_members.size();
     }
     SaveView(const SaveView&) = delete;
     SaveView& operator=(const SaveView&) = delete;

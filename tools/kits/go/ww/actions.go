@@ -17,6 +17,10 @@ type Save struct {
 	Keys           []Key
 	KeepsLog       bool   // the snapshot leaves the log as it is, whatever that holds
 	CompactIndex   uint64 // first removes the entries up to here
+
+	// SnapshotMembers are those that the library has put into Snapshot, for the check
+	// snapshot_members. They aren't stored, so keep them in Snapshot.Metadata, too.
+	SnapshotMembers []Member
 }
 
 // MessageKind tells the checks what a message is. A reply's kind is that of its request plus 1.
@@ -116,7 +120,7 @@ type Harness struct {
 }
 
 // Save writes to disk.
-func (h *Harness) Save(s Save) { h.out.begin('S').save(&s).end() }
+func (h *Harness) Save(s Save) { h.writeSave('S', &s) }
 
 // Send sends a message to another server.
 func (h *Harness) Send(to uint64, m Message) {
@@ -194,6 +198,15 @@ func (h *Harness) Stall(duration time.Duration, place string) {
 // Flush passes on the actions so far. Call it before the program ends within a step.
 func (h *Harness) Flush() { h.pipe.write(h.out.take()) }
 
+// writeSave writes one of the three frames that hold a save.
+func (h *Harness) writeSave(letter byte, s *Save) {
+	h.out.begin(letter).save(s)
+	if len(s.SnapshotMembers) > 0 && h.headerVersion >= 14 { // an older Whitewater refuses them
+		h.out.members(s.SnapshotMembers)
+	}
+	h.out.end()
+}
+
 func (out *writer) save(s *Save) *writer {
 	out.numbers(s.VotedFor, s.Term, s.ID, s.FirstIndex, uint64(len(s.Entries)))
 	for _, entry := range s.Entries {
@@ -218,9 +231,13 @@ func (out *writer) status(s Status) *writer {
 	for _, isReceived := range s.VotesReceived {
 		out.flag(isReceived)
 	}
-	out.numbers(uint64(len(s.Members)))
-	for _, member := range s.Members {
+	return out.members(s.Members).time(s.LeaseEnd).numbers(s.MembersIndex)
+}
+
+func (out *writer) members(members []Member) *writer {
+	out.numbers(uint64(len(members)))
+	for _, member := range members {
 		out.numbers(member.ID, member.Voter)
 	}
-	return out.time(s.LeaseEnd).numbers(s.MembersIndex)
+	return out
 }

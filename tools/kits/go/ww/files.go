@@ -107,11 +107,11 @@ func (h *Harness) ChangeFile(c FileChange) {
 // Recovered reports everything that the server's store has read from its files, once for each
 // start, before the server takes part. If the log has a gap, give the entries after it. Whitewater
 // restores the snapshot's state.
-func (h *Harness) Recovered(all Save) { h.out.begin('Y').save(&all).end() }
+func (h *Harness) Recovered(all Save) { h.writeSave('Y', &all) }
 
 // Intend says that the store begins a change, so a crash may leave any part of it. Its ID must be
 // greater than the one before. If Term is 0, term and vote stay as they are. Intents may overlap.
-func (h *Harness) Intend(change Save) { h.out.begin('J').save(&change).end() }
+func (h *Harness) Intend(change Save) { h.writeSave('J', &change) }
 
 // Settle ends the change that Intend has begun. If err is nil, the store promises that the change
 // is durable. Otherwise, the server goes on without it, although any part of it may show later.

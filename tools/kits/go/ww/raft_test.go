@@ -1,4 +1,4 @@
-// Tests the frames of header versions 8, 12, and 13.
+// Tests the frames of header versions 8, 12, 13, and 14.
 
 package ww
 
@@ -25,6 +25,18 @@ func TestAForcedClusterIsOfferedOnlyFromVersion12On(t *testing.T) {
 func TestDistinctTimesNeedVersion13(t *testing.T) {
 	expectEqual(t, uint64(NeedsDistinctTimes), uint64(512))
 	expectEqual(t, Raft{Needs: NeedsDistinctTimes}.headerVersion(), uint64(13))
+}
+
+func TestTheMembersOfASnapshotEndASaveFromVersion14On(t *testing.T) {
+	for version, added := range map[uint64][]uint64{13: nil, 14: {2, 1, 1, 4, 0}} {
+		h := &Harness{out: &writer{}, headerVersion: version}
+		for _, write := range []func(Save){h.Save, h.Intend} {
+			write(Save{})
+			plain := len(h.out.take())
+			write(Save{SnapshotMembers: []Member{{1, 1}, {4, 0}}})
+			expectEqual(t, string(h.out.take()[plain:]), string(new(writer).numbers(added...).data))
+		}
+	}
 }
 
 func TestTheFinishedPartsOfTheLabAreTheHighestBitsOfSupports(t *testing.T) {

@@ -19,6 +19,7 @@ from typing import Any
 from . import _checked as checked
 from ._mistakes import mistake
 from ._pipe import Fields, counted, pack, pipe, text
+from ._status import Members, encode_members
 
 
 class EntryKind(Enum):
@@ -145,7 +146,8 @@ class Disk:
     def save(self, *, term: int | EllipsisType = ..., voted_for: int | None | EllipsisType = ...,
              first_index: int | None = None, entries: Iterable[Entry] = (),
              snapshot: Snapshot | None = None, keeps_log: bool = False, compact_index: int = 0,
-             keys: Mapping[str, bytes] | None = None, wait: bool = True) -> Save:
+             keys: Mapping[str, bytes] | None = None, wait: bool = True,
+             snapshot_members: Members | None = None) -> Save:
         """Writes all of the given parts or none. Saves become durable in order.
 
         entries: replace the log from `first_index` on. Without entries, that truncates it. A gap
@@ -155,6 +157,8 @@ class Disk:
         compact_index: removes the entries up to and including this one.
         keys: anything else, such as the commit index. An empty value removes its key.
         wait: if True, the whole server waits, as in fsync. If False, it goes on.
+        snapshot_members: those that your Raft has put into `snapshot`, for the check of that name.
+            They aren't stored, so keep them in the snapshot's metadata, too.
         """
         if checked.while_running(writable) is not self:
             mistake("this disk belongs to another server or an earlier start; keep it out of "
@@ -176,7 +180,9 @@ class Disk:
             counted(map(encode_entry, entries)), encode_snapshot(snapshot),
             counted(text(checked.instance("a key", key, str)) + checked.data(f"keys[{key!r}]", data)
                     for key, data in keys.items()),
-            pack(bool(keeps_log)), checked.number("compact_index", compact_index))
+            pack(bool(keeps_log)), checked.number("compact_index", compact_index),
+            b"" if snapshot_members is None  # an older Whitewater refuses the list
+            else counted(encode_members("snapshot_members", snapshot_members)))
         self._snapshot = snapshot or self._snapshot
         if snapshot and not keeps_log:
             self._begin_after(snapshot)

@@ -79,6 +79,13 @@ def members_from(is_voter: dict[int, int]) -> Members:
                    [id for id in is_voter if not is_voter[id]])
 
 
+def encode_members(name: str, members: Members) -> list[bytes]:
+    """Encodes each member. `name` is the field or argument that an error blames."""
+    checked.instance(name, members, Members)
+    return [checked.server(f"one of {name}", id)
+            + pack((id in members.voters) + 2 * (id in members.new_voters)) for id in members]
+
+
 def checked_time(name: str, time: float) -> float:
     if checked.seconds(name, time) < YEAR_2000 / 2:
         checked.wrong(name, time, "make it a point in time, such as time.monotonic() + 0.01")
@@ -89,10 +96,8 @@ def encode_status(status: Status, ids: list[int], clock: Clock, wake_us: int) ->
     """Encodes a status for Whitewater. `ids` are the initial members."""
     members, matches, votes, lease_end = [], [], [], 0
     if status.members is not None:
-        given = checked.instance("Status.members", status.members, Members)
-        ids = list(given)
-        members = [checked.server("one of Status.members", id)
-                   + pack((id in given.voters) + 2 * (id in given.new_voters)) for id in ids]
+        members = encode_members("Status.members", status.members)
+        ids = list(status.members)
     if status.role is Role.LEADER and status.match_index is not None:
         if not isinstance(status.match_index, Mapping):
             checked.wrong("Status.match_index", status.match_index, "make it a dict by server ID")

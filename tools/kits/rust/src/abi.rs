@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 13;
+pub const HEADER_VERSION: u32 = 14;
 
 /// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;
@@ -195,6 +195,8 @@ pub struct Save {
     pub key_count: usize,
     pub keeps_log: u32,
     pub compact_index: u64,
+    pub snapshot_members: *const Member,
+    pub snapshot_member_count: usize,
 }
 
 #[repr(C)]

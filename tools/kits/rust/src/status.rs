@@ -93,6 +93,10 @@ impl Member {
     pub(crate) fn from_abi(member: &abi::Member) -> Self {
         Self::joint(member.id.into(), member.voter & 1 != 0, member.voter & 2 != 0)
     }
+
+    pub(crate) fn to_abi(self) -> abi::Member {
+        abi::Member { id: abi::server(self.id), voter: self.suffrage as u32 }
+    }
 }
 
 /// Reports a status in the middle of an event. If a leader commits and then steps down in one step,
@@ -127,10 +131,7 @@ impl Status {
     /// this overwrites.
     pub(crate) fn to_abi(&self, node: &Node, members: &mut Vec<abi::Member>) -> abi::Status {
         members.clear();
-        members.extend(self.members.iter().map(|member| abi::Member {
-            id: abi::server(member.id),
-            voter: member.suffrage as u32,
-        }));
+        members.extend(self.members.iter().copied().map(Member::to_abi));
         let time = |time: Option<Instant>| time.map_or(0, |time| node.clock.harness_us_at(time));
         abi::Status {
             struct_size: abi::size::<abi::Status>(),

@@ -35,11 +35,12 @@ enum Probe {
 impl Server for Probe {
     fn describe() -> Raft {
         let values = &["steps", "fragile", "tasks", "storage", "tokio"];
+        let saves = ["save", "strangers"];
         process::leave_a_mark();
         Raft {
             supports: Supports::THREADS | Supports::OWN_STATE | Supports::SNAPSHOTS,
             options: vec![Switch { name: "kind", values }],
-            operations: DEEDS.concat().iter().map(|deed| deed.0).chain(["save"]).collect(),
+            operations: DEEDS.concat().iter().map(|deed| deed.0).chain(saves).collect(),
             fixed_election_timeout: std::env::var_os("SCALED").map(|_| Duration::from_secs(15)),
             keeps_statics: std::env::var_os("KEEPS_STATICS").is_some(),
             ..Raft::new("probe", "1")

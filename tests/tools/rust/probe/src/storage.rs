@@ -1,7 +1,7 @@
 //! A single server that answers clients from its keys, and saves at random after a restart.
 
 use whitewater::disk::{self, Entry, EntryKind, Save, Snapshot};
-use whitewater::{Event, Outcome, Request, Role, Status};
+use whitewater::{Event, Member, Outcome, Request, Role, Status};
 
 use crate::process::note;
 
@@ -30,6 +30,7 @@ impl Storage {
     pub fn step(&mut self, event: Event) {
         match event {
             Event::Request { id, request } => whitewater::answer(id, serve(request)),
+            Event::Operation { name, .. } if name == "strangers" => save_strangers(),
             Event::Operation { .. } => {
                 (0..3).for_each(|_| random_save().sync());
                 Save::new().key("contents", contents()).sync();
@@ -74,6 +75,13 @@ fn entry(index: u64) -> Entry {
 fn contents() -> String {
     let log = (disk::first_index(), disk::last_index(), disk::entries(..), disk::snapshot());
     format!("{:?}", (disk::term(), disk::voted_for(), disk::key("a"), log))
+}
+
+/// Saves a snapshot with members that the cluster never had.
+fn save_strangers() {
+    let snapshot = Snapshot { index: COMMITTED, term: 1, ..Snapshot::default() };
+    let members = [Member::new(1, true), Member::joint(2, false, true), Member::new(3, false)];
+    Save::new().snapshot(snapshot).snapshot_members(members).sync();
 }
 
 /// Returns any save that loses no committed entry.

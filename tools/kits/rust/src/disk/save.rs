@@ -7,6 +7,7 @@ use super::contents::Disk;
 use super::entry::{Entry, Snapshot};
 use crate::abi::{self, Bytes};
 use crate::node;
+use crate::status::Member;
 use crate::task::waits::Wait;
 
 /// One write, all or nothing. Saves become durable in order, and a crash can fall between two.
@@ -29,6 +30,7 @@ pub struct Save {
     first_index: u64,
     entries: Vec<Entry>,
     snapshot: Snapshot,
+    snapshot_members: Vec<Member>,
     keeps_log: bool,
     compact_index: u64,
     keys: Vec<(String, Vec<u8>)>,
@@ -69,6 +71,12 @@ impl Save {
     /// Stores a snapshot, and leaves the log as it is, for a library that compacts separately.
     pub fn snapshot_beside_log(self, snapshot: Snapshot) -> Self {
         Self { snapshot, keeps_log: true, ..self }
+    }
+
+    /// Reports the members that the library has put into the snapshot, for the check
+    /// `snapshot_members`. They aren't stored, so keep them in the snapshot's metadata, too.
+    pub fn snapshot_members(self, members: impl IntoIterator<Item = Member>) -> Self {
+        Self { snapshot_members: members.into_iter().collect(), ..self }
     }
 
     /// Removes the entries up to and including `index`. A shorter log resumes after it.
@@ -114,6 +122,8 @@ impl Save {
                 value: Bytes::of(value),
             });
             let keys: Vec<_> = keys.collect();
+            let members: Vec<_> =
+                self.snapshot_members.iter().copied().map(Member::to_abi).collect();
             let save = abi::Save {
                 struct_size: abi::size::<abi::Save>(),
                 voted_for: disk.voted_for.map_or(0, abi::server),
@@ -127,9 +137,11 @@ impl Save {
                 key_count: keys.len(),
                 keeps_log: self.keeps_log.into(),
                 compact_index: self.compact_index,
+                snapshot_members: members.as_ptr(),
+                snapshot_member_count: members.len(),
             };
             // SAFETY: The arrays and their bytes outlive the call.
-            node.act_on(entries.len() + keys.len(), self.size(), |h| unsafe {
+            node.act_on(entries.len() + keys.len() + members.len(), self.size(), |h| unsafe {
                 ((*h).save)(h, &save)
             });
             self.apply_to(&mut disk);

@@ -24,6 +24,7 @@ public final class Save {
   private long firstIndex;
   private List<Entry> entries = List.of();
   private Snapshot snapshot = Snapshot.NONE;
+  private List<Member> snapshotMembers = List.of();
   private boolean keepsLog;
   private long compactIndex;
 
@@ -73,6 +74,15 @@ public final class Save {
     return snapshot(snapshot);
   }
 
+  /**
+   * Reports the members that the library has put into the snapshot, for the check {@code
+   * snapshot_members}. They aren't stored, so keep them in the snapshot's metadata, too.
+   */
+  public Save snapshotMembers(List<Member> members) {
+    snapshotMembers = List.copyOf(Guard.nonNull(members, "a list of members"));
+    return this;
+  }
+
   /** Removes the entries up to and including this index. A shorter log resumes after it. */
   public Save compact(long index) {
     compactIndex = Guard.nonNegative(index, "an index");
@@ -110,7 +120,12 @@ public final class Save {
     snapshot.write(frame);
     frame.put(keys.size());
     keys.forEach((name, value) -> frame.put(name).put(value));
-    guard.act(frame.put(keepsLog).put(compactIndex));
+    frame.put(keepsLog).put(compactIndex);
+    if (!snapshotMembers.isEmpty()) { // an older Whitewater refuses the list
+      frame.put(snapshotMembers.size());
+      snapshotMembers.forEach(member -> member.write(frame));
+    }
+    guard.act(frame);
   }
 
   private void applyToState() {
