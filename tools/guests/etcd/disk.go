@@ -56,14 +56,15 @@ func (d *disk) begin(w *write) (isDone bool) {
 	if hasState {
 		d.term, d.vote, d.commit = get(w.state.Term), get(w.state.Vote), get(w.state.Commit)
 	}
-	save := ww.Save{Entries: make([]ww.Entry, 0, 4)}
+	var save ww.Save
+	if w.hasSnapshot() {
+		save = saveOf(w.snapshot)
+		w.mustSync = true // Ready.MustSync speaks only of the state and the entries
+	}
+	save.Entries = make([]ww.Entry, 0, 4)
 	for _, e := range w.entries {
 		save.FirstIndex = get(w.entries[0].Index)
 		save.Entries = append(save.Entries, savedEntry(e))
-	}
-	if w.hasSnapshot() {
-		save.Snapshot = savedSnapshot(w.snapshot)
-		w.mustSync = true // Ready.MustSync speaks only of the state and the entries
 	}
 	if hasState || len(w.entries) > 0 || w.hasSnapshot() {
 		if !w.mustSync || !d.blocks {
@@ -108,7 +109,8 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 	if index <= d.snapshotIndex {
 		return
 	}
-	save := ww.Save{Snapshot: d.createSnapshot(index, members, state), KeepsLog: d.keepsOnDisk}
+	save := d.createSnapshot(index, members, state)
+	save.KeepsLog = d.keepsOnDisk
 	if index > d.keep {
 		if index-d.keep >= must(d.FirstIndex()) {
 			check(d.Compact(index - d.keep))
@@ -153,13 +155,15 @@ func savedEntry(e entry) ww.Entry {
 	return ww.Entry{Term: get(e.Term), Kind: kindOf(e), Tag: uint32(get(e.Type)), Data: e.Data}
 }
 
-func savedSnapshot(snapshot *pb.Snapshot) ww.Snapshot {
-	return ww.Snapshot{
+// saveOf returns a save that has only the snapshot.
+func saveOf(snapshot *pb.Snapshot) ww.Save {
+	saved := ww.Snapshot{
 		Index:    get(snapshot.Metadata.Index),
 		Term:     get(snapshot.Metadata.Term),
 		State:    snapshot.Data,
 		Metadata: marshal(pointerTo(snapshot.Metadata.ConfState)),
 	}
+	return ww.Save{Snapshot: saved, SnapshotMembers: listed(snapshot.Metadata.ConfState)}
 }
 
 func kindOf(e entry) ww.EntryKind {

@@ -102,23 +102,30 @@ func (s *server) setMembers(members confState, index uint64) {
 	s.members = members
 	s.nextLeave = s.now
 	s.status.MembersIndex = index
-	s.status.Members = nil
+	s.status.Members = listed(members)
+}
+
+// listed returns the members in the form of a status.
+func listed(members confState) (list []ww.Member) {
 	ids := slices.Concat(members.Voters, members.VotersOutgoing, members.Learners)
 	slices.Sort(ids)
 	for _, id := range slices.Compact(ids) {
-		s.status.Members = append(s.status.Members, ww.Member{ID: id, Voter: s.voterField(id)})
+		list = append(list, ww.Member{ID: id, Voter: voterFieldIn(members, id)})
 	}
+	return list
 }
 
-// voterField returns the field Voter of a ww.Member.
-func (s *server) voterField(id uint64) (voter uint64) {
-	if slices.Contains(s.members.Voters, id) {
+func (s *server) voterField(id uint64) uint64 { return voterFieldIn(s.members, id) }
+
+// voterFieldIn returns the field Voter of a ww.Member.
+func voterFieldIn(members confState, id uint64) (voter uint64) {
+	if slices.Contains(members.Voters, id) {
 		voter = 1
 	}
-	if len(s.members.VotersOutgoing) > 0 {
+	if len(members.VotersOutgoing) > 0 {
 		voter <<= 1
 	}
-	if slices.Contains(s.members.VotersOutgoing, id) {
+	if slices.Contains(members.VotersOutgoing, id) {
 		voter |= 1
 	}
 	return voter

@@ -22,14 +22,14 @@ func (d *disk) Entries(low, high, maxSize uint64) ([]entry, error) {
 
 // createSnapshot creates a snapshot in the MemoryStorage, and returns it in the form for Save. It
 // then clears the members that it passed in, and the metadata that it got back.
-func (d *disk) createSnapshot(index uint64, members confState, state []byte) ww.Snapshot {
+func (d *disk) createSnapshot(index uint64, members confState, state []byte) ww.Save {
 	lent := &pb.ConfState{}
 	unmarshal(marshal(pointerTo(members)), lent)
 	created, err := d.CreateSnapshot(index, lent, state)
 	check(err)
 	defer lent.Reset()
 	defer created.Metadata.Reset()
-	return savedSnapshot(pointerTo(created))
+	return saveOf(pointerTo(created))
 }
 
 func (d *disk) applySnapshot(received *pb.Snapshot) {

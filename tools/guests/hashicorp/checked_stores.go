@@ -167,6 +167,7 @@ func (c checkedSink) Write(data []byte) (int, error) {
 
 func (c checkedSink) Close() error {
 	memory, change := c.written.store, ww.Save{Snapshot: c.written.describe(), KeepsLog: true}
+	change.SnapshotMembers = c.written.members()
 	if err := memory.node.Persist(change, c.SnapshotSink.Close); err != nil {
 		return err
 	}

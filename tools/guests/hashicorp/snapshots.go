@@ -106,7 +106,7 @@ func (k *snapshot) Close() error {
 	k.Size = int64(len(k.data))
 	// If the snapshot and the log both end at 9, RecoverCluster saves 9 again, with new members.
 	if k.Index > s.saved || s.node.ForcesCluster {
-		s.saved, save.Snapshot = k.Index, k.describe()
+		s.saved, save.Snapshot, save.SnapshotMembers = k.Index, k.describe(), k.members()
 	}
 	s.node.Save(save)
 	s.add(k)
@@ -118,6 +118,13 @@ func (k *snapshot) describe() ww.Snapshot {
 	sim.DecodeFromLibrary(k.data, &written)
 	return ww.Snapshot{Index: k.Index, Term: k.Term,
 		State: written.State, Metadata: encode(k.SnapshotMeta)}
+}
+
+func (k *snapshot) members() (list []ww.Member) {
+	for _, server := range k.Configuration.Servers {
+		list = append(list, memberOf(server))
+	}
+	return list
 }
 
 func (s *snapshotStore) add(k *snapshot) {

@@ -11,6 +11,17 @@ static void pass_metadata(message_bytes *bytes, struct raft_snapshot *snapshot) 
     pass_members(bytes, &snapshot->configuration);
 }
 
+/* Lists the members as the status does, without spares, and returns their number. */
+static size_t list_members_of(const struct raft_snapshot *snapshot, ww_member out[MAX_SERVERS]) {
+    size_t count = 0;
+    for (unsigned i = 0; i < snapshot->configuration.n; ++i) {
+        const struct raft_server *member = &snapshot->configuration.servers[i];
+        if (member->role != RAFT_SPARE)
+            out[count++] = (ww_member){member->id, member->role == RAFT_VOTER};
+    }
+    return count;
+}
+
 static ww_snapshot copy_of_snapshot(ww_snapshot snapshot) {
     snapshot.state = view_of(copy_of(snapshot.state));
     snapshot.metadata = view_of(copy_of(snapshot.metadata));
@@ -62,6 +73,9 @@ static int put_snapshot(struct raft_io *io, unsigned trailing,
     ww_save change = {.id = ++self->last_save, .keeps_log = trailing > 0,
                       .snapshot = {index, snapshot->term, view_of(snapshot->bufs[0]),
                                    {bytes.data, bytes.size}}};
+    ww_member members[MAX_SERVERS];
+    change.snapshot_member_count = list_members_of(snapshot, members);
+    change.snapshot_members = members;
     if (trailing == 0)
         change.first_index = index + 1, self->last_index = index;
     else if (index > trailing)

@@ -89,6 +89,7 @@ func (d *disk) write(id uint64, entries []raftpb.Entry, snapshot raftpb.Snapshot
 		check(err)
 		save.Snapshot = ww.Snapshot{Index: about.Index, Term: about.Term, State: snapshot.Data,
 			Metadata: metadata}
+		save.SnapshotMembers = listed(about.ConfState)
 	}
 	for _, entry := range entries {
 		save.FirstIndex = entries[0].Index

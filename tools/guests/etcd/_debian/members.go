@@ -46,12 +46,17 @@ func voterField(members raftpb.ConfState, id uint64) (voter uint64, isMember boo
 
 // setMembers adopts a configuration. `index` is that of its entry, or 0 if it has no entry.
 func (s *server) setMembers(members raftpb.ConfState, index uint64) {
-	s.members, s.told.Members, s.told.MembersIndex = members, nil, index
+	s.members, s.told.Members, s.told.MembersIndex = members, listed(members), index
+}
+
+// listed returns the members in the form of a status.
+func listed(members raftpb.ConfState) (list []ww.Member) {
 	for id := uint64(1); id <= maxID; id++ {
 		if voter, isMember := voterField(members, id); isMember {
-			s.told.Members = append(s.told.Members, ww.Member{ID: id, Voter: voter})
+			list = append(list, ww.Member{ID: id, Voter: voter})
 		}
 	}
+	return list
 }
 
 // changeMembers proposes the next change toward `target`. Package raft ignores it while another

@@ -9,6 +9,7 @@ use openraft::storage::{EntryResponder, RaftStateMachine};
 use whitewater::disk::{self, Save};
 use whitewater::task;
 
+use crate::configuration::listed;
 use crate::encoding::encode;
 use crate::saved::saved_snapshot;
 use crate::status::Observer;
@@ -111,7 +112,8 @@ impl RaftSnapshotBuilder<Types> for Builder {
 }
 
 fn save_of(meta: &SnapshotMeta, state: &[u8]) -> Save {
-    Save::new().snapshot_beside_log(disk::Snapshot {
+    let members = listed(meta.last_membership.membership());
+    Save::new().snapshot_members(members).snapshot_beside_log(disk::Snapshot {
         index: index_of(meta.last_log_id),
         term: term_of(meta.last_log_id),
         state: state.to_vec(),

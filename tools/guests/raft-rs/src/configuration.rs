@@ -10,7 +10,7 @@ pub fn initial(members: &[Member]) -> ConfState {
     ConfState::from((voters.map(|voter| voter.id), learners.map(|learner| learner.id)))
 }
 
-/// Returns the members for a status.
+/// Returns the members for a status or a snapshot.
 pub fn listed(state: &ConfState) -> Vec<Member> {
     let ConfState { voters, voters_outgoing, learners, .. } = state;
     let mut ids = [&voters[..], voters_outgoing, learners].concat();

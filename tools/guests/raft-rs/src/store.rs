@@ -74,6 +74,7 @@ impl Store {
             let snapshot = self.next_snapshot(index, term, ready.snapshot().data.to_vec());
             // The library has dropped its whole log, even if that continues the snapshot.
             save = save.snapshot(snapshot).append(index + 1, entries);
+            save = save.snapshot_members(configuration::listed(&self.members));
             save = save.key(COMPACTED_TERM, term.to_le_bytes());
         } else if let Some(first) = ready.entries().first() {
             save = save.append(first.index, entries);
@@ -97,6 +98,7 @@ impl Store {
         let term = |index| disk::term_at(index).expect("the log has the entry");
         let snapshot = self.next_snapshot(index, term(index), state);
         let mut save = self.new_save().snapshot_beside_log(snapshot);
+        save = save.snapshot_members(configuration::listed(&self.members));
         let last = index.saturating_sub(self.keep);
         if last >= disk::first_index() {
             save = save.compact(last).key(COMPACTED_TERM, term(last).to_le_bytes());

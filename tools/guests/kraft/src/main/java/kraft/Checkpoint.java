@@ -2,8 +2,11 @@ package kraft;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.ControlRecordUtils;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.Records;
@@ -16,6 +19,7 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
 import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 import org.apache.kafka.snapshot.Snapshots;
 import whitewater.Host;
+import whitewater.Member;
 import whitewater.Snapshot;
 
 /** The file of a snapshot, in Kafka's format. Its only record of data is Whitewater's state. */
@@ -89,6 +93,21 @@ record Checkpoint(OffsetAndEpoch snapshotId, byte[] data) implements RawSnapshot
       }
     }
     return new Snapshot(snapshotId.offset(), snapshotId.epoch(), state.toByteArray(), data);
+  }
+
+  /** Returns the voters that Kafka has written into the file. Static voters aren't in it. */
+  List<Member> voters() {
+    for (RecordBatch batch : records().batches()) {
+      for (var record : batch) {
+        if (batch.isControlBatch()
+            && ControlRecordType.parse(record.key()) == ControlRecordType.KRAFT_VOTERS) {
+          return ControlRecordUtils.deserializeVotersRecord(record.value()).voters().stream()
+              .map(voter -> new Member(voter.voterId(), true))
+              .toList();
+        }
+      }
+    }
+    return List.of();
   }
 
   @Override

@@ -190,7 +190,8 @@ final class RecordLog implements Version.Log {
   @Override
   public void onSnapshotFrozen(OffsetAndEpoch id) {
     if (id.equals(snapshots.lastKey())) {
-      disk.save().snapshotBesideLog(snapshots.get(id).toSnapshot()).sync();
+      Checkpoint file = snapshots.get(id);
+      disk.save().snapshotBesideLog(file.toSnapshot()).snapshotMembers(file.voters()).sync();
     }
   }
 

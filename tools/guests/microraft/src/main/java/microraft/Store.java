@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import whitewater.Entry;
 import whitewater.Host;
+import whitewater.Member;
 import whitewater.Save;
 import whitewater.Snapshot;
 
@@ -101,7 +102,14 @@ final class Store implements RaftStore {
       byte[] members = new Encoder().view(chunk.getGroupMembersView()).finish();
       complete(
           new Snapshot(chunk.getIndex(), chunk.getTerm(), Machine.join(chunks.values()), members));
+      transaction.snapshotMembers(listed(chunk.getGroupMembersView()));
     }
+  }
+
+  private static List<Member> listed(RaftGroupMembersView view) {
+    return view.getMembers().stream()
+        .map(server -> new Member(Endpoint.idOf(server), view.getVotingMembers().contains(server)))
+        .toList();
   }
 
   private void complete(Snapshot snapshot) {
