@@ -66,7 +66,7 @@ set(check ${tests}/stored/4a4375fc/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/4a4375fc stored TIER ci COMMAND ${check})
 whitewater_script(stored/4a4375fc/cpp stored TIER ci COMMAND ${check} cpp_kit)
 foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
-                version_12 version_13)
+                version_12 version_13 version_14)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()

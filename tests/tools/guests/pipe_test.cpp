@@ -14,7 +14,7 @@ using raft::guest::bytes_of;
 using raft::guest::view_of;
 
 const char* const version_2 = R"(
-assert read() == b"H" + pack((1, 13))
+assert read() == b"H" + pack((1, 14))
 write("H", 1, "mine", "2.0", 1024, 4, 0, 0, 2, 5, 20, [("storage", "sync async")], [(4, 3, 2)])
 since_version_3 = (0, 0, 0, 0, "", [], 0, 0, 14, [], 0, 1)
 assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, *since_version_3)))
@@ -106,6 +106,12 @@ TEST(Pipe, RefusesABadHello) {
         EXPECT_EQ(result.code, 2);
         EXPECT_HAS(result.err, words);
     }
+}
+
+TEST(Pipe, RefusesMoreMembersOfASnapshotThanTheFrameHolds) {
+    const CommandResult result =
+        with_program("write('S', 0, 1, 0, 0, [], (0, 0, '', ''), [], 0, 0, 2**60); read()");
+    EXPECT_HAS(result.out, "a frame 'S' that is cut off");
 }
 
 TEST(Pipe, RefusesASecondEndOfAnAnswer) {
