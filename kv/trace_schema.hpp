@@ -40,7 +40,8 @@ enum class TraceKind : std::uint8_t {
     violation,   // label = its check, a = its number among those of that check; see finding_at()
     proposed,    // a leader, op, term, a = index of the entry that it appended for the operation
     unreported,  // an observation, too: node, label = raft::Evidence
-    // In these three, term and a are those of the snapshot's last entry.
+    // In these three, term and a are those of the snapshot's last entry. The details of the first
+    // two are the configuration in the snapshot, if it is known.
     snapshot_taken,   // node, b = hash of the state
     snapshot_loaded,  // node, peer = sender (0: from disk), b = hash of the log
     restored,         // node, b = hash of the state

@@ -47,6 +47,7 @@ void Raft::take_snapshot(const Compact& request) {
     Observation& taken = observe(ObservationKind::snapshot_taken);
     taken.entry = snapshot_.last();
     taken.hash = request.state_hash;
+    taken.configuration = configuration_in(snapshot_, settings_).configuration;
 
     log_.compact_up_to(last_unneeded());
     if (auto* leading = std::get_if<Leader>(&role_))

@@ -35,9 +35,11 @@ enum class ObservationKind : std::uint8_t {
     read_confirmed,   // the server may serve reads at entry.index; term
     dropped,          // the server ignored a message: peer = sender, detail = DropReason
     unreported,       // nobody can observe this about the server: detail = Evidence
-    snapshot_taken,   // entry = the last that it covers, hash = of the state in it
+    snapshot_taken,   // entry = the last that it covers, hash = of the state in it,
+                      //   configuration = the one in it (no members: unknown)
     snapshot_loaded,  // a snapshot is now the whole log, and committed: entry = its last, hash = of
-                      //   the log up to it, peer = the leader that sent it (nobody: from disk)
+                      //   the log up to it, peer = the leader that sent it (nobody: from disk),
+                      //   configuration = as for `snapshot_taken`
     restored,         // the state machine was replaced by a snapshot: entry, hash = of the state
     configured,    // the server now uses `configuration`, which is from `entry`. After `recovered`,
                    //   it uses the first one of the cluster
@@ -67,8 +69,10 @@ enum class Evidence : std::uint8_t {
     configurations,  // configured, as soon as an entry is appended
     changes,         // configured, for each configuration that a leader uses
     members,         // configured, at all
+    // snapshot_taken, with a configuration. Needs no `unreported`: the checkers see the gap
+    members_of_snapshots,
 };
-inline constexpr std::size_t evidence_count = 14;
+inline constexpr std::size_t evidence_count = 15;
 
 enum class DropReason : std::uint8_t {
     malformed,
@@ -109,6 +113,11 @@ struct SequenceItem {
 constexpr bool is_about_entry(ObservationKind kind) {
     return kind == ObservationKind::appended || kind == ObservationKind::applied ||
            (kind >= ObservationKind::snapshot_taken && kind <= ObservationKind::configured);
+}
+
+// Returns true if the observation may have the configuration in a snapshot.
+constexpr bool is_about_snapshot(ObservationKind kind) {
+    return kind == ObservationKind::snapshot_taken || kind == ObservationKind::snapshot_loaded;
 }
 
 const char* name_of(ObservationKind kind);

@@ -63,7 +63,8 @@ std::optional<Observation> ObservationDecoder::observation(const sim::Record& ev
     said.token = raft::Token{event.b};
     said.role = static_cast<raft::Role>(event.label);
     said.detail = event.label;
-    if (said.kind == ObservationKind::configured)
+    if (said.kind == ObservationKind::configured ||
+        (is_about_snapshot(said.kind) && !state_->trace.details_of(event.seq).is_empty()))
         said.configuration = configuration_of(state_->trace, event.seq);
     state_->views.follow(said);
     return said;

@@ -27,12 +27,26 @@ std::uint64_t field_b(const Observation& said) {
     return is_of_write ? said.token.value : said.hash;
 }
 
-[[gnu::noinline]] sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
-                                       sim::Recorder& recorder, sim::DetailList details = {}) {
+void add_members(const raft::Configuration& configuration, sim::DetailList& details) {
     details.add(TraceDetail::voters, configuration.new_voters())
         .add(TraceDetail::old_voters, configuration.old_voters())
         .add(TraceDetail::learners, configuration.learners());
+}
+
+[[gnu::noinline]] sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
+                                       sim::Recorder& recorder, sim::DetailList details = {}) {
+    add_members(configuration, details);
     return recorder.record(std::move(event), details.view(), describe(configuration));
+}
+
+// The members stay out of the fingerprint, so a run replays with an adapter that omits them.
+[[gnu::noinline]] sim::Seq record_snapshot(const raft::Configuration& configuration,
+                                           sim::Record event, sim::Recorder& recorder) {
+    const sim::Seq seq = recorder.record(std::move(event));
+    sim::DetailList details;
+    if (configuration != raft::Configuration()) add_members(configuration, details);
+    recorder.annotate(details.view());
+    return seq;
 }
 
 }  // namespace
@@ -48,6 +62,8 @@ std::uint64_t field_b(const Observation& said) {
                                                              : said.detail;
     if (said.kind == ObservationKind::configured) [[unlikely]]
         return record_with(said.configuration, event, timeline_.recorder);
+    if (is_about_snapshot(said.kind)) [[unlikely]]
+        return record_snapshot(said.configuration, event, timeline_.recorder);
     return timeline_.recorder.record(std::move(event));
 }
 

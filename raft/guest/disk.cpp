@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
+#include "raft/guest/observer.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::raft::guest {
@@ -83,6 +84,8 @@ void Disk::apply(const ww_save& save, std::vector<Observation>& seen) {
             load_snapshot();
             observe(ObservationKind::snapshot_loaded, end, seen).hash = snapshot().log_hash();
         }
+        seen.back().configuration =
+            configuration_of({save.snapshot_members, save.snapshot_member_count});
     }
     if (save.entry_count > 0) extend_replaced_log(save);
     const bool is_whole = continues_snapshot();

@@ -25,6 +25,7 @@ WorkSize demand_of(const ww_save& save) {
     const std::uint64_t entries = save.first_index == 0 ? 0 : save.entry_count;
     demand.add(entries, save.snapshot.index == 0 ? 0 : save.snapshot.state.size);
     demand.add(save.key_count, save.snapshot.index == 0 ? 0 : save.snapshot.metadata.size);
+    demand.add(save.snapshot_member_count, 0);
     if (demand.actions > most_actions) return demand;
     for (std::size_t i = 0; i < entries; ++i) demand.add(0, save.entries[i].data.size);
     for (std::size_t i = 0; i < save.key_count; ++i) {

@@ -19,7 +19,7 @@ struct ListedSave {
     ww_save view() const;
 };
 
-// Appends all fields of the save except its ID to `out`.
+// Appends all fields of the save except its ID and its snapshot's members to `out`.
 void write_save(const ww_save& save, Bytes& out);
 
 // Decodes a save, which then points into `record`. Returns nullopt if the record is malformed.

@@ -260,6 +260,8 @@ class Checkers {
     void restored(ObservedServer& s, const Observation& o);
     bool state_machine_safety_of_snapshots(const ObservedServer& s, EntryId last);
     void state_machine_safety_of_contents(const ObservedServer& s, const Observation& o);
+    void snapshot_members(const ObservedServer& s, const Observation& o);
+    const ConfigurationEntry* known_configuration_at(EntryId last) const;
     void forget_what_snapshots_cover();
 
     // -- recovery.cpp: writes, crashes, and restarts
@@ -332,6 +334,7 @@ class Checkers {
 
     std::vector<ConfigurationEntry> configurations_;  // all that any log ever had, sorted by ID
     std::vector<EntryId> configurations_in_doubt_;
+    std::set<EntryId> changes_;            // all configuration entries, even with unknown members
     NodeSet lease_holders_;                // past and present
     std::vector<ObservedServer> servers_;  // by node
     EntryTable entries_;

@@ -26,6 +26,7 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
     "configurations take effect when they are applied",
     "a leader may have passed through a configuration within one call",
     "the members are unknown",
+    "the members in snapshots are unknown",
 };
 
 }  // namespace

@@ -42,6 +42,7 @@ constexpr Successor successors[] = {
     {"read_covers_writes.stale_index", "", "read_is_confirmed.early_reply"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.changed"},
     {"vote_once_per_term.two_votes", "", "keeps_saved_vote.erased"},
+    {"latest_configuration.not_in_use", "", "snapshot_members.not_in_force"},
     // A server that doesn't wait for its term as a leader hasn't waited as a candidate either.
     {"persisted_before_sent.replication", "", "persisted_before_sent.vote_request"},
 };

@@ -41,8 +41,10 @@ void Checkers::appended(ObservedServer& s, const Observation& o) {
     if (!unproven_.empty()) heard_from_leader(o.entry.term, s.self);
     if (!contiguous_log(s, o.entry)) return;
     record_entry(s, o.entry, o.hash);
-    if (EntryKind{o.detail} == EntryKind::configuration && s.leads_in(o.entry.term))
-        committed_configuration_at_change(s, o.entry);
+    if (EntryKind{o.detail} == EntryKind::configuration) {
+        changes_.insert(o.entry);
+        if (s.leads_in(o.entry.term)) committed_configuration_at_change(s, o.entry);
+    }
     s.log.extend(o.entry.term, o.entry.index);
     s.disk.appended(o.entry);
     if (o.peer != s.self || o.entry.index != next(first_entries_.index) || !has({Evidence::roles}))

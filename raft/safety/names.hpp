@@ -59,6 +59,7 @@ enum class Check : std::uint8_t {
     committed_configuration,
     entries_from_winner,
     read_is_confirmed,
+    snapshot_members,
 };
 
 // A set of harms: properties that break, and a cluster that stops.
@@ -260,6 +261,10 @@ inline constexpr std::array rows = {
              "read arrived",
              EvidenceSet{roles, members}, EvidenceSet{}, hazard, Harms{linearizability},
              earliest_warning},
+    CheckRow{"snapshot_members", "A snapshot has the wrong configuration", rule, "§5.1",
+             "a snapshot has the last configuration at or below its index",
+             EvidenceSet{log, members, members_of_snapshots}, EvidenceSet{}, hazard,
+             Harms{election_safety, leader_completeness}, early_warning},
 };
 
 }  // namespace check_table

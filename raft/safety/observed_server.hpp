@@ -151,6 +151,7 @@ struct ObservedServer {
 
     // The latest term whose leader has handed over to it, and had it as a learner then.
     std::optional<Term> chosen_as_learner_in{};
+    Index loaded{};  // the last index in the snapshot that it has loaded last
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

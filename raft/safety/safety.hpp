@@ -96,7 +96,7 @@ enum class Symptom : std::uint8_t {
 //                             commits_own_term_only, leader_commits_first, commit_within_log,
 //                             monotonic_commit
 //     states.cpp              state_machine_safety, apply_within_commit
-//     snapshots.cpp           state_machine_safety (of snapshots)
+//     snapshots.cpp           state_machine_safety (of snapshots), snapshot_members
 //     configurations.cpp      overlapping_quorums, one_change_at_a_time, latest_configuration,
 //                             members_as_requested
 //     committed_configuration.cpp   the rule of that name

@@ -1,4 +1,5 @@
-// Checks snapshots: each stands for a committed prefix of the log, and holds the state after it.
+// Checks snapshots: each stands for a committed prefix of the log, and holds the state and the
+// members after it.
 #include <algorithm>
 
 #include "raft/safety/checkers.hpp"
@@ -12,6 +13,9 @@ void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
     if (!has(committed_log) && s.log.holds(o.entry) && s.log.base() <= committed_.last().index)
         committed_.extend_from(s.log, o.entry.index);
     if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
+    if (o.configuration == Configuration() && configurations_.size() > 1)
+        findings().skip_without(Evidence::members_of_snapshots);
+    snapshot_members(s, o);
     s.snapshot = o.entry.index;
     forget_what_snapshots_cover();
 }
@@ -23,6 +27,7 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     monotonic_commit(s, last);
     discover_commit(s, o.entry);
     if (state_machine_safety_of_snapshots(s, o.entry)) log_matching_of_prefix(s, o.entry, o.hash);
+    snapshot_members(s, o);
 
     const TermRuns& covered = log_up_to(o.entry);
     const Index from = std::min(TermRuns::first_difference(s.log, covered), next(last));
@@ -44,7 +49,7 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
         else
             s.disk.appended(run);
     }
-    s.snapshot = s.commit = last;
+    s.snapshot = s.loaded = s.commit = last;
     s.beyond_gap = {};
     if (s.is_recovering) finish_recovery_if_complete(s);
 }
@@ -96,6 +101,50 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
                        "entry. A server that loads it will answer differently.",
                        s.self, o.entry, known->first_server);
     });
+}
+
+// §5.1: a snapshot replaces the entries that told the members, so it must hold those in force at
+// its last entry. A later configuration may yet be overwritten, and a server that has loaded it has
+// nothing to go back to. Cost: one lookup for each later configuration.
+void Checkers::snapshot_members(const ObservedServer& s, const Observation& o) {
+    if (o.configuration == Configuration()) return;
+    const ConfigurationEntry* in_force = known_configuration_at(o.entry);
+    if (in_force == nullptr) return;
+    count_comparison(Check::snapshot_members);
+    if (o.configuration == in_force->configuration) return;
+    report(Check::snapshot_members, [&] {
+        return details({"not_in_force", {s.self}, {o.entry}},
+                       "{}'s snapshot up to entry {} has the configuration '{}', but the one in "
+                       "force at that entry was '{}'.",
+                       s.self, o.entry, describe(o.configuration),
+                       describe(in_force->configuration))
+            .with_danger("A server that loads it may count the wrong servers.");
+    });
+}
+
+// Returns the configuration in force at an entry, or nullptr if we can't be sure of it. We can't
+// read another Raft's entries, and learn their members only from the servers that use them.
+const ConfigurationEntry* Checkers::known_configuration_at(EntryId last) const {
+    // A new server of etcd's raft writes one entry for each member, and may take a snapshot between
+    // two of them.
+    if (last.index <= first_entries_.index) return nullptr;
+    const TermRuns& log = log_up_to(last);
+    if (!log.holds(last)) return nullptr;
+    const ConfigurationEntry& known = configuration_at(log, last.index);
+    // A leader corrects a wrong guess once it has saved the entry, unless it passes through that
+    // configuration within one call.
+    const bool is_guess =
+        std::count(configurations_in_doubt_.begin(), configurations_in_doubt_.end(), known.id) > 0;
+    if (is_guess && !has({Evidence::changes})) return nullptr;
+    // n1 applies the members of entry 5, and takes a snapshot in the same call. No status has shown
+    // those members yet.
+    const auto is_unknown_successor = [&](EntryId change) {
+        return first_entries_.index < change.index && change.index <= last.index &&
+               log.holds(change);
+    };
+    const bool is_replaced =
+        std::any_of(changes_.upper_bound(known.id), changes_.end(), is_unknown_successor);
+    return is_replaced ? nullptr : &known;
 }
 
 // Only these two tables grow with each entry. The margin is for a server that crashes before its

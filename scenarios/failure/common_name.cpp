@@ -66,7 +66,7 @@ constexpr CommonName common_name_rows[] = {
     {"double vote", "vote_once_per_term", "a server voted for two candidates in one term"},
     {"unsafe membership",
      "overlapping_quorums one_change_at_a_time latest_configuration members_as_requested "
-     "committed_configuration",
+     "committed_configuration snapshot_members",
      "a server violated an invariant of membership changes"},
     {"unsafe lease", "exclusive_lease", "a server led while another one had a lease"},
     {"unsafe read", "read_covers_writes", "a read was allowed to miss an acknowledged write"},

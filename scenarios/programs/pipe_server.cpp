@@ -38,7 +38,11 @@ void save(Program& program, FrameReader& frame, ww_harness& harness,
     frame.list(keys, [&] { return ww_key{frame.bytes(), frame.bytes()}; });
     save.keeps_log = frame.short_number();
     save.compact_index = frame.number();
+    std::vector<ww_member> members;
+    frame.list(members, [&] { return ww_member{frame.short_number(), frame.short_number()}; });
     program.expect_end(frame);
+    save.snapshot_members = members.data();
+    save.snapshot_member_count = members.size();
     save.keys = keys.data();
     save.key_count = keys.size();
     save.entries = entries.data();

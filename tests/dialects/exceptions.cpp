@@ -82,6 +82,7 @@ std::span<const Exception> exceptions() {
         {"no_conf_rollback", {switches_when_applied}, only_committed},
         {"stale_effective_membership", {switches_when_applied}, only_committed},
         {"leave_joint_early", {switches_when_applied}, only_committed},
+        {"snapshot_with_latest_config", {switches_when_applied}, only_committed},
     };
     return all;
 }

@@ -84,6 +84,16 @@ TEST(ALateSwitch, NeedNotSurviveTheLossOfAVoterThatIsStillInUse) {
         << said;
 }
 
+// Each server applies a change, and takes a snapshot in the same call. So the first snapshot with
+// the new members precedes the first status that has them.
+TEST(ALateSwitch, MayShowItsMembersInASnapshotFirst) {
+    speak({switches_when_applied, state_at_once});
+    const std::string said = exemptions_of(
+        "nodes 3\nspares 1\nraft snapshot-every 1\nelect n1\nadd n4\n"
+        "await members = n1 n2 n3 n4 within 2s\nremove n2\nwait 1s\n");
+    EXPECT_EQ(said.find("snapshot_members"), std::string::npos) << said;
+}
+
 // n2 and n3 are a majority of the new voters. But n3 has the best log, and still counts four
 // voters.
 TEST(ALateSwitch, NeedsAQuorumOfTheMembersThatEachRunningServerUses) {

@@ -77,6 +77,14 @@ Index second_last_configuration(const Log& log) {
     return before;
 }
 
+// The metadata is empty for the first members, and otherwise has the ID of an entry before them.
+std::vector<ww_member> members_in(const Snapshot& snapshot, const Configuration& first) {
+    Reader from(snapshot.metadata());
+    from.u64();
+    from.u64();
+    return guest::members_of(Configuration::read(from.blob()).value_or(first));
+}
+
 }  // namespace
 
 Found::Found(const ww_start& from)
@@ -119,9 +127,10 @@ void Found::add_first_entries(const ww_start& from) {
     commit = std::min(last, log.last().index);
 }
 
-Saves::Saves(ww_harness* harness, const Raft& raft, Index saved)
+Saves::Saves(ww_harness* harness, const Raft& raft, const Configuration& first, Index saved)
     : harness_(harness),
       raft_(raft),
+      first_(first),
       term_(raft.term()),
       vote_(raft.hard_state().vote),
       last_(saved) {}
@@ -251,7 +260,11 @@ ww_save Saves::hard_state() const {
     return save;
 }
 
-void Saves::save(const ww_save& save) {
+void Saves::save(ww_save save) {
+    std::vector<ww_member> members;
+    if (save.snapshot.index != 0) members = members_in(raft_.snapshot(), first_);
+    save.snapshot_members = members.data();
+    save.snapshot_member_count = members.size();
     term_ = {save.term};
     vote_ = {save.voted_for};
     harness_->save(harness_, &save);

@@ -28,8 +28,9 @@ struct Found {
 
 class Saves {
   public:
-    // `saved` is the end of the log on disk.
-    Saves(ww_harness* harness, const raft::Raft& raft, raft::Index saved);
+    // `first` has the cluster's first members, and `saved` is the end of the log on disk.
+    Saves(ww_harness* harness, const raft::Raft& raft, const raft::Configuration& first,
+          raft::Index saved);
 
     // Adds a write of the core to those that write() will save. Without a token, that blocks.
     void add(const raft::Persist& write);
@@ -57,10 +58,11 @@ class Saves {
 
     ww_save hard_state() const;
     std::vector<ww_save> parts_before(ww_save& whole) const;
-    void save(const ww_save& save);
+    void save(ww_save save);
 
     ww_harness* harness_;
     const raft::Raft& raft_;
+    raft::Configuration first_;
     raft::Term term_;   // that was last saved
     NodeId vote_;       // with it
     raft::Index last_;  // of the saved log

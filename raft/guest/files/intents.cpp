@@ -10,10 +10,14 @@
 
 namespace whitewater::raft::guest {
 
-OwnStore::Copy::Copy(const ww_save& original) {
+OwnStore::Copy::Copy(const ww_save& original)
+    : snapshot_members(original.snapshot_members,
+                       original.snapshot_members + original.snapshot_member_count) {
     write_save(original, bytes);
     lists = *read_save(bytes);
     save = lists.view();
+    save.snapshot_members = snapshot_members.data();
+    save.snapshot_member_count = snapshot_members.size();
 }
 
 // Changes the disk that the checkers see, and returns their observations.

@@ -62,6 +62,7 @@ class OwnStore final : public SaveStore {
         Copy(const Copy&) = delete;
         Bytes bytes;
         ListedSave lists;
+        std::vector<ww_member> snapshot_members;
         ww_save save{};
     };
     // A save in progress: the library hasn't got its result from the store yet.

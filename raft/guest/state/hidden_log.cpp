@@ -9,10 +9,8 @@ void start_with_hidden_log(Context& context) {
     context.observer.recovered({}, context.disk.log());
     context.observer.missing(Evidence::votes);
     if (context.settings.incarnation > 1) return;  // the first start reported what else is missing
-    for (std::size_t i = 0; i < evidence_count; ++i)
-        if (const auto evidence = static_cast<Evidence>(i);
-            evidence != Evidence::roles && evidence != Evidence::members)
-            context.observer.missing(evidence);
+    for (auto i = static_cast<int>(Evidence::votes); i <= static_cast<int>(Evidence::changes); ++i)
+        context.observer.missing(static_cast<Evidence>(i));
 }
 
 // Tells the checkers the role, the commit index, and the members from a status, which is all that

@@ -25,7 +25,9 @@ void Causes::add(const Violation& violation, const ObservedCluster& cluster) {
         added.configuration = server.configuration;
     }
     if (!added.cause) added.cause = wrong_configuration_behind(added, cluster);
-    if (stake_of(violation) != AtRisk::everything)
+    if (!added.cause) added.cause = wrong_snapshot_behind(violation, cluster);
+    if (const AtRisk stake = stake_of(violation);
+        stake != AtRisk::everything && stake != AtRisk::snapshot)
         hazards_.note(violation, std::to_string(violations_.size()), cluster);
     violations_.push_back(std::move(added));
 }
@@ -54,6 +56,20 @@ Causes::Position Causes::wrong_configuration_behind(const Linked& effect,
             cluster.servers[hazard.involved[0].value].elected_in >= earlier.term ||
             check_of(hazard) == Check::entries_from_winner;
         if ((is_same_term && has_part) || is_still_in_use) return position;
+    }
+    return std::nullopt;
+}
+
+// A snapshot with the wrong members is to blame only for what a server does that has loaded it.
+Causes::Position Causes::wrong_snapshot_behind(const Violation& effect,
+                                               const ObservedCluster& cluster) const {
+    if (effect.involved.empty() || !can_lead_to(Check::snapshot_members, check_of(effect)))
+        return std::nullopt;
+    const Index loaded = cluster.servers[effect.involved[0].value].loaded;
+    for (std::size_t position = 0; position < violations_.size(); ++position) {
+        const Violation& hazard = violations_[position].violation;
+        if (stake_of(hazard) == AtRisk::snapshot && hazard.entries.at(0).index == loaded)
+            return position;
     }
     return std::nullopt;
 }

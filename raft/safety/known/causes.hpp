@@ -41,6 +41,7 @@ class Causes {
     };
 
     Position wrong_configuration_behind(const Linked& effect, const ObservedCluster& cluster) const;
+    Position wrong_snapshot_behind(const Violation& effect, const ObservedCluster& cluster) const;
     std::vector<Violation> chains_from(const std::vector<Position>& effects) const;
 
     KnownHazards hazards_;  // each under the name of its position

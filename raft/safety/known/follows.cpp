@@ -40,6 +40,11 @@ constexpr std::pair<Check, Check> cause_effect_rules[] = {
     {committed_configuration, quorum_recount},
     {committed_configuration, acknowledged_before_durable},
     {latest_configuration, read_is_confirmed},
+    {snapshot_members, snapshot_members},
+    {snapshot_members, latest_configuration},
+    {snapshot_members, members_as_requested},
+    {snapshot_members, quorum_recount},
+    {snapshot_members, acknowledged_before_durable},
     {exclusive_lease, exclusive_lease},
 };
 
@@ -68,6 +73,7 @@ AtRisk stake_of(const Violation& hazard) {
         check == latest_configuration || check == contiguous_log || check == members_as_requested ||
         check == committed_configuration || check == entries_from_winner)
         return AtRisk::everything;
+    if (check == snapshot_members) return AtRisk::snapshot;
     if (check == exclusive_lease || check == read_covers_writes || check == read_is_confirmed)
         return AtRisk::lease;
     if (hazard.entries.empty())

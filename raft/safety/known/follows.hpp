@@ -25,6 +25,7 @@ enum class AtRisk : std::uint8_t {
     commit,            // the entries that the server calls committed
     lease,             // the results of the reads that the involved servers answer
     everything,        // every later decision, as with a wrong configuration
+    snapshot,          // nothing, until a server loads the snapshot; then everything
 };
 using Stake = AtRisk;  // the name of AtRisk in earlier releases
 

@@ -53,10 +53,21 @@ void KnownHazards::note(const Violation& violation, const std::string& word,
     Hazard& hazard = existing == hazards_.rend() ? hazards_.emplace_back(fresh) : *existing;
     if (violation.entries.empty()) return;
     hazard.entry = violation.entries.front();
+    if (hazard.first == Index{}) hazard.first = hazard.entry.index;
     hazard.reach = std::max(hazard.reach, hazard.entry.index);
     // A removal takes all later entries, too, although the violation names only one.
     if (hazard.stake == AtRisk::removed_entries)
         hazard.reach = std::max(hazard.reach, server.log.last().index);
+}
+
+// n2 puts the wrong members into its snapshot up to entry 9. That does no harm if it never restarts
+// from that snapshot, and never sends it.
+bool KnownHazards::Hazard::risks_everything(const ObservedCluster& cluster) const {
+    if (stake != AtRisk::snapshot) return stake == AtRisk::everything;
+    const auto has_loaded_it = [this](const ObservedServer& observed) {
+        return first <= observed.loaded && observed.loaded <= reach;
+    };
+    return std::any_of(cluster.servers.begin(), cluster.servers.end(), has_loaded_it);
 }
 
 void KnownHazards::restarted(NodeId server, CastVote found) {
@@ -93,7 +104,8 @@ bool KnownHazards::leads_to(const Hazard& hazard, const Violation& violation,
 // still no majority. Early acknowledgments of both n2 and n3 do.
 bool KnownHazards::breaks_rule(const Hazard& hazard, const Violation& rule,
                                const ObservedCluster& cluster) const {
-    if (hazard.stake == AtRisk::everything) return true;
+    if (hazard.risks_everything(cluster)) return true;
+    if (hazard.stake == AtRisk::snapshot) return false;
     if (rule.entries.empty()) {
         // A rule without entries is about an election. An unsaved vote of n2 explains at once
         // that n1 won with too few durable votes. It explains a second vote of n2 only after a
@@ -148,9 +160,10 @@ bool KnownHazards::does_harm(const Hazard& hazard, const Violation& harm,
         case AtRisk::lease:
             return false;
         case AtRisk::everything:
+        case AtRisk::snapshot:
             break;
     }
-    return true;
+    return hazard.risks_everything(cluster);
 }
 
 std::string KnownHazards::cause_of(Symptom symptom, const ObservedCluster& cluster) const {
@@ -175,6 +188,7 @@ bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const Observe
         return !has_copy(cluster.servers[hazard.server.value], {leader->log.term_at(index), index});
     }
     if (symptom == Symptom::stop) return false;
+    if (hazard.stake == AtRisk::snapshot) return hazard.risks_everything(cluster);
     if (hazard.stake == AtRisk::commit)
         return cluster.committed.last().index <= hazard.reach && !is_safe(hazard.entry, cluster);
     if (hazard.stake == AtRisk::promised_vote) return has_leader && hazard.is_forgotten;

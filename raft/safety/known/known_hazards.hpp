@@ -52,9 +52,12 @@ class KnownHazards {
         EntryId entry{};            // the main entry of the latest violation
         Index reach{};              // the highest index at risk
         bool is_forgotten = false;  // the server has restarted without its term or its vote
+        Index first{};              // of the main entry of the first violation
 
         // Returns true if the entry may be one of those at risk.
         bool covers(EntryId other) const { return other.index <= reach && other.term <= term; }
+        // Returns true if it explains whatever follows.
+        bool risks_everything(const ObservedCluster& cluster) const;
     };
 
     // These return true if `hazard`, a broken rule listed with `--known`, explains another broken

@@ -16,10 +16,10 @@
 //     # leads to: the harm that its scenario in bug_demos shows, in a few words
 //     # seen in:  links to the same mistake in other Rafts; or else `similar:` or `origin:`
 //     # label:    a few words that follow "Bug:" above a run
-//     # room:     an ID of tools/page/ui/src/start/rooms.json, and optionally the place in that
-//     room # menu:     optional: the place in the menu "Add a bug" # fails at: when its scenario in
-//     bug_demos fails, rounded up: 1074ms # also violates: optional: checks other than its
-//     scenario's, which a test confirms
+//     # room:     an ID of tools/page/ui/src/start/rooms.json, and optionally the place there
+//     # menu:     optional: the place in the menu "Add a bug"
+//     # fails at: when its scenario in bug_demos fails, rounded up: 1074ms
+//     # also violates: optional: checks other than its scenario's, which a test confirms
 //
 //     raft/election.cpp
 //     - is_up_to_date(m.last, log_.last())

@@ -49,12 +49,14 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
               "commit_within_log acknowledged_before_durable contiguous_log "
               "removes_only_conflicts keeps_committed durable_state_recovered overlapping_quorums "
-              "one_change_at_a_time latest_configuration committed_configuration ");
+              "one_change_at_a_time latest_configuration committed_configuration "
+              "snapshot_members ");
     EXPECT_EQ(skipped_without({configurations}), "latest_configuration ");
     EXPECT_EQ(skipped_without({members}),
               "quorum_recount acknowledged_before_durable overlapping_quorums one_change_at_a_time "
               "latest_configuration members_as_requested committed_configuration "
-              "entries_from_winner read_is_confirmed ");
+              "entries_from_winner read_is_confirmed snapshot_members ");
+    EXPECT_EQ(skipped_without({members_of_snapshots}), "snapshot_members ");
 }
 
 TEST(Evidence, OfOneServerIsNeededForTheOthers) {
@@ -144,7 +146,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 34 of 36; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 35 of 37; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");

@@ -77,7 +77,8 @@ TEST(FileDamage, AnUndetectableLossExcusesNoLaterOne) {
 TEST(FileDamage, AStoreCanDetectAGapAMissingTermAndHalfARecord) {
     std::vector<ww_entry> entries(3, ToyStore::entry_of(2));
     const auto log_of = [&](std::uint64_t first, std::size_t count, std::uint64_t term) {
-        return ww_save{sizeof(ww_save), 0, term, 0, first, entries.data(), count, {}, {}, 0, 0, 0};
+        return ww_save{
+            sizeof(ww_save), 0, term, 0, first, entries.data(), count, {}, {}, 0, 0, 0, {}, 0};
     };
     raft::guest::Promises promises;
     promises.recovered(log_of(1, 3, 2));

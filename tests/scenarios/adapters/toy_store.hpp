@@ -125,7 +125,8 @@ class ToyStore {
     }
     ww_save save_of(std::uint64_t first, const std::vector<ww_entry>& entries) const {
         return {sizeof(ww_save), 0,  term_,   0, first, entries.data(),
-                entries.size(),  {}, nullptr, 0, 0,     0};
+                entries.size(),  {}, nullptr, 0, 0,     0,
+                nullptr,         0};
     }
     void step(const ww_event& event) {
         faults = event.disk_faults;

@@ -37,11 +37,11 @@ chaos      for 4s
 }
 
 // Returns the checks that have nothing to compare in these runs. The first two are made elsewhere,
-// and the others need membership changes, leases, or a guest's observations.
+// and the others need membership changes, snapshots, leases, or a guest's observations.
 Names checks_beyond_these_runs() {
     return {"exactly_once",         "linearizability",      "overlapping_quorums",
             "members_as_requested", "one_change_at_a_time", "latest_configuration",
-            "exclusive_lease",      "agreed_observations"};
+            "exclusive_lease",      "agreed_observations",  "snapshot_members"};
 }
 
 Names all_checks() {

@@ -41,7 +41,7 @@ std::vector<Story> stories() {
         {"forget_term_on_restart", {monotonic_term}, election_safety},
         {"joint_skipped", {overlapping_quorums}, election_safety},
         {"conf_without_noop", {one_change_at_a_time}, election_safety},
-        {"snapshot_without_config", {latest_configuration}, leader_completeness},
+        {"snapshot_without_config", {snapshot_members, latest_configuration}, leader_completeness},
         {"sole_voter_keeps_term", {quorum_recount}, election_safety},
         {"half_commits_a_change", {quorum_recount}, leader_completeness},
         {"lease_clock_drift", {exclusive_lease, read_covers_writes}, Check::linearizability},

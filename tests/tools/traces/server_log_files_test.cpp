@@ -45,7 +45,7 @@ TEST(ServerLogFiles, AreCheckedTogether) {
     EXPECT_EQ(good.code, 0) << good.err;
     EXPECT_EQ(good.out.find("passed  " + one + ", " + two + ": 2 servers, 2 events\n"), 0U);
     const std::string coverage =
-        "\n  checked: 1 of 36; not checked: election_safety (roles are unknown), ";
+        "\n  checked: 1 of 37; not checked: election_safety (roles are unknown), ";
     EXPECT_NE(good.out.find(coverage), std::string::npos) << good.out;
     EXPECT_EQ(result_of(check_command, {one, two, file_of("3", wrong)}).code, 1);
 }
