@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "kv/explanation/builder/decisions/decisions.hpp"
 #include "kv/explanation/builder/trace_index.hpp"
@@ -219,6 +220,7 @@ bool names_line(const Statement& statement) {
 void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.names_line = names_line(decision);
     explanation.cause = decision.seq;
+    explanation.detected_at = 0;
     explanation.is_decision = !decision.rule.empty();
     explanation.rule = decision.rule;
     explanation.check.clear();
@@ -317,6 +319,20 @@ bool shows_omission(const Explanation& explanation, const TraceIndex& index) {
            explanation.check == name_of(raft::Check::latest_configuration);
 }
 
+// Marks the event that the gist describes, if a check has seen the mistake only at a later one.
+void mark_described_event(Explanation& explanation, const TraceIndex& index) {
+    const std::optional<raft::Check> check = raft::check_named(explanation.check);
+    const sim::Seq described = check ? event_behind(*check, explanation.cause, index) : 0;
+    if (described == 0 || described == explanation.cause) return;
+    explanation.detected_at = std::exchange(explanation.cause, described);
+    const std::string words = words_of(Claim{index.claim_about(described)});
+    if (check == raft::Check::latest_configuration)
+        explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
+    const auto tells_it = [&](const Sentence& told) { return told.events[0] == described; };
+    if (std::none_of(explanation.sentences.begin(), explanation.sentences.end(), tells_it))
+        insert_in_order({words, {described}}, explanation.sentences);
+}
+
 Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected) {
     TraceIndex index(trace);
     if (needs_own_state_story(trace, detected))
@@ -330,6 +346,7 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     const decisions::TraceQueries run(trace, index, detected.findings);
     if (grave != nullptr && is_fault_of_voters(*grave, index) && explanation.cause == grave->event)
         withdraw_blame(explanation);
+    mark_described_event(explanation, index);
     if (explanation.is_decision)
         if (const Statement input = run.trigger_sentence(explanation.cause);
             is_confirmed(input, trace))

@@ -50,8 +50,14 @@ struct Explanation {
     // The mistake is that a server never did something, so the event `cause` isn't wrong itself. n2
     // is rightly elected at that event, and then never leaves its joint configuration.
     bool is_omission = false;
-    bool names_line = false;  // `gist` or `unusual` names a line of the scenario
+    bool names_line = false;   // `gist` or `unusual` names a line of the scenario
+    sim::Seq detected_at = 0;  // the event at which a check saw the mistake of `cause`; 0: the same
 };
+
+// Returns true if the event is the cause, or the later one at which a check saw that mistake.
+inline bool is_at_cause(sim::Seq event, const Explanation& explanation) {
+    return event == (explanation.detected_at != 0 ? explanation.detected_at : explanation.cause);
+}
 
 // Returns the heading of the gist and the evidence, in lowercase.
 inline const char* heading_of(const Explanation& explanation) {

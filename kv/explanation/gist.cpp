@@ -177,6 +177,14 @@ bool is_worth_citing(const sim::Record& event, const std::vector<sim::Seq>& cite
            std::none_of(cited.begin(), cited.end(), is_its_arrival);
 }
 
+// Returns true if the server switches its configuration at this event, or may have to.
+bool may_change_members(const sim::Record& event) {
+    using enum TraceKind;
+    return of_kind(configured, truncated, snapshot_loaded, recovered)(event) ||
+           (has_kind(event, appended) &&
+            raft::EntryKind{event.label} == raft::EntryKind::configuration);
+}
+
 }  // namespace
 
 std::string first_sentence_of(std::string_view text) {
@@ -208,6 +216,24 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
         step.claims.begin(), step.claims.end(),
         [](const Claim& claim) { return !std::holds_alternative<ScenarioStepClaim>(claim); });
     return has_news ? words_of(step) : "";
+}
+
+sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index) {
+    const NodeId server = index.event(seen).node;
+    // A lost entry shows only once the restarted server has listed all that it has.
+    if (check == raft::Check::durable_state_recovered)
+        return index.previous(server, seen, of_kind(TraceKind::recovered));
+    // A stale index shows only when the read is served.
+    if (check == raft::Check::read_covers_writes)
+        return index.previous(server, seen, [&](const sim::Record& event) {
+            return has_kind(event, TraceKind::read_confirmed) &&
+                   event.cause == index.event(seen).cause &&
+                   event.a == index.details(seen).find(TraceDetail::read_index);
+        });
+    // A wrong configuration shows only at a later write or vote.
+    if (check == raft::Check::latest_configuration)
+        return index.previous(server, seen, may_change_members);
+    return 0;
 }
 
 // Chooses up to `max_cited_events` events for the table at the top of a report, and returns them in

@@ -210,7 +210,7 @@ class ReportText {
     // Returns the finding that a check reported at the wrong decision, or null.
     const Finding* finding_of_decision() const {
         for (const Finding& finding : run_.result.findings)
-            if (run_.explanation.is_decision && finding.event == run_.explanation.cause)
+            if (run_.explanation.is_decision && is_at_cause(finding.event, run_.explanation))
                 return &finding;
         return nullptr;
     }

@@ -75,6 +75,28 @@ TEST(MarkedEvent, IsNotCalledWrongIfTheMistakeIsWhatDoesNotFollowIt) {
     EXPECT_STREQ(heading_of(run_of("vote_before_persist").explanation), "the wrong decision");
 }
 
+TEST(MarkedEvent, IsTheActionEvenIfACheckSeesTheMistakeOnlyLater) {
+    const auto marked = [](const std::string& bug) {
+        return marked_line(short_text(explained(bug, 1)));
+    };
+    EXPECT_PRED_FORMAT2(IsSubstring, "n1 recovers", marked("failed_sync_ignored"));
+    EXPECT_PRED_FORMAT2(IsSubstring, "may serve reads", marked("read_index_stays_behind"));
+    EXPECT_PRED_FORMAT2(IsSubstring, "sets its commit", marked("heartbeat_commits_unmatched"));
+    EXPECT_PRED_FORMAT2(IsSubstring, "removes entry", marked("no_conf_rollback"));
+}
+
+TEST(MarkedEvent, IsTheLeaseOfTheHolderAndNotAnOldOneOfItsSuccessor) {
+    const ExplainedRun run = explained("lease_from_answer", 8);
+    const sim::Record& marked = run.trace.records.at(run.explanation.cause - 1);
+    EXPECT_TRUE(has_kind(marked, kv::TraceKind::leased));
+    EXPECT_PRED_FORMAT2(IsSubstring, "while " + name_of(marked.node) + " had a lease", run.text());
+}
+
+TEST(MarkedEvent, IsTheWrongSnapshotAndNotTheFollowerThatLoadsIt) {
+    EXPECT_PRED_FORMAT2(IsSubstring, "saves a snapshot",
+                        marked_line(short_text(explained("snapshot_without_config", 1))));
+}
+
 TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     ExplainedRun run = explained(
         scenario_of("nodes 3\nmutation vote_before_persist\ndisk n2 n3 slow by 50ms\nelect n1\n"),
@@ -173,6 +195,16 @@ TEST(MissedAnswer, AWriteThatIsNeverCommittedIsNoRefusal) {
     EXPECT_PRED_FORMAT2(IsSubstring, "but no server executed that entry", text);
 }
 
+TEST(MissedAnswer, ATimeoutAfterRefusalsNamesTheLostQuorum) {
+    const std::string start = "nodes 3\nelect n1\nc1 put x 0 -> ok\n";
+    const std::string read = short_text(start + "isolate n1\nc1 get x via n1 -> 0\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "was a refusal from n1", read);
+    EXPECT_PRED_FORMAT2(IsSubstring, "It stepped down at", read);
+    const std::string write = short_text(start + "crash n2 n3\nwait 1s\nc1 put x 1 -> ok\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "It had no quorum", write);
+    EXPECT_PRED_FORMAT2(IsNotSubstring, "stepped down", write);
+}
+
 const std::string late_vote =
     "nodes 3\nraft pre-vote off check-quorum off\nmutation count_stale_votes\n"
     "slow n2 -> n1 by 1ms\nhold request_vote_reply from n2 to n1\n"
@@ -186,6 +218,10 @@ TEST(UnusualInput, ALateMessageHasItsFaultItsLineAndItsTerm) {
     EXPECT_PRED_FORMAT2(IsSubstring, "It was from the earlier term 1, and n1 was already", text);
     EXPECT_PRED_FORMAT2(IsSubstring, "fault begins: hold", text);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "slow", text);
+}
+
+TEST(UnusualInput, AMessageThatAFaultHasSlowedIsLateEvenOnASlowNetwork) {
+    EXPECT_PRED_FORMAT2(IsSubstring, "arrived late", short_text(explained("count_stale_votes", 3)));
 }
 
 TEST(UnusualInput, ADuplicateHasItsFault) {

@@ -41,9 +41,11 @@ void ExplanationBuilder::add_violations() {
     const Violation& earliest = earliest_of(detected_.findings);
     const Violation* property = detected_.findings.first_property();
     if (&earliest != property) add_violation(earliest, ViolationClaim::Place::first_rule);
-    // Advice calls itself harmless, so it can't be the decision behind anything graver.
+    // Advice calls itself harmless, so it can't be the decision behind anything graver. And an
+    // early warning, such as a snapshot with the wrong members, may precede the rule that names a
+    // failure.
     const Violation* grave = first_serious_violation(detected_.findings);
-    if (grave != nullptr && grave->event > earliest.event &&
+    if (grave != nullptr && grave->event != earliest.event &&
         grave->severity == Violation::rule_broken) {
         std::vector<Claim> claims = trigger_of(trace_, grave->event);
         claims.insert(claims.begin(),
@@ -215,7 +217,12 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     if (check == raft::Check::latest_configuration)
         add_last(TraceKind::truncated, seen.node, found.event);
     if (check == raft::Check::exclusive_lease) {
-        for (const NodeId holder : found.involved) add_lease(holder, found.event);
+        // The server that commits may have had a lease long ago, which doesn't matter.
+        for (const NodeId server : found.involved) {
+            const Seq leased = trace_.previous(server, found.event, of_kind(TraceKind::leased));
+            if (static_cast<std::int64_t>(trace_.event(leased).b) > seen.time.us)
+                add_lease(server, found.event);
+        }
         add_later_lease_holder(found);
     }
     const bool lacks_entry =

@@ -77,6 +77,8 @@ constexpr std::pair<TraceKind, const char*> event_forms[] = {
     {TraceKind::snapshot_taken, "{node} saved a snapshot up to {entry}."},
     {TraceKind::snapshot_loaded, "{node} loaded a snapshot up to {entry} from {peer}."},
     {TraceKind::committed, "{node} advanced its commit index to {index}."},
+    {TraceKind::appended, "{node} appended {entry}."},
+    {TraceKind::read_confirmed, "{node} allowed reads at index {index}."},
     {TraceKind::read_served,
      "{node} served {request} from its own store, which had applied the log up to entry {index}."},
     {TraceKind::converged, "All running servers had the same log and state."},

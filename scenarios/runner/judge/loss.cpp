@@ -19,7 +19,7 @@ bool is_in_parentheses(std::string_view text, std::size_t position) {
 }
 
 bool is_stated_by_gist(const Finding& finding, const kv::Explanation& explanation) {
-    return finding.name == explanation.check && finding.event == explanation.cause;
+    return finding.name == explanation.check && is_at_cause(finding.event, explanation);
 }
 
 // Returns where the servers' states begin in a finding's sentence, or npos. In "had not elected a

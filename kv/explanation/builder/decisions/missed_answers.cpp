@@ -49,26 +49,50 @@ bool lacks_lease(const TraceQueries& run, const Record& arrival) {
     return static_cast<std::int64_t>(lease.b) <= arrival.time.us;
 }
 
+// Adds what has kept a server from serving a request, which it had from the event `held` on.
+Statement& add_obstacles(const TraceQueries& run, const Record& held, const Record& result,
+                         Statement& statement) {
+    const Role role = run.index().server(held.node, held.seq).role;
+    if (role == Role::follower || role == Role::learner) return statement;
+    const EventCount heard = run.count({Kind::deliver, held.node}, held.seq, result.seq);
+    const bool has_majority =
+        run.index().members(result.seq).is_met_by(heard.peers | NodeSet::of(held.node));
+    if (!has_majority && run.sees({raft::Evidence::members})) {
+        const bool is_read = run.index().call(held.op)->proposals.empty();
+        const bool needs_lease = role == Role::leader && is_read && lacks_lease(run, held);
+        statement.add(needs_lease ? " It had no lease, and no quorum:" : " It had no quorum:")
+            .add(" it heard from no majority for {0.span}.", {heard});
+    }
+    const Seq change = run.first(does(held.node, TraceKind::role_changed), held.seq);
+    const bool has_restarted = run.last({Kind::crash, held.node}, change) > held.seq;
+    if (role == Role::leader && change != 0 && change < result.seq && !has_restarted)
+        statement.add(" It stepped down at {0.time}.", {run.cite(change)});
+    return statement;
+}
+
 // Describes a server that never responded to the request. The client gave up at `result`.
 Statement silence(const TraceQueries& run, const Record& arrival, const Record& result) {
     Statement statement{arrival.seq};
     statement.add("{0.node}, {1.role}, held {0.peer}'s request without responding",
                   {run.cite(arrival.seq), run.state(arrival.node, arrival.seq)});
+    const std::vector<Seq>& proposals = run.index().call(arrival.op)->proposals;
+    if (!proposals.empty() && run[proposals[0]].node == arrival.node)
+        statement.add(", after it had appended it as entry {0.index}", {run.cite(proposals[0])});
     const Seq stop = run.index().next(arrival.node, arrival.seq, of_kind(Kind::crash, Kind::pause));
     if (stop != 0 && stop < result.seq)
         return statement.add(run[stop].kind == Kind::crash ? ", and crashed at {0.time}."
                                                            : ", and was paused at {0.time}.",
                              {run.cite(stop)});
-    statement.add(".");
-    const bool leads = run.index().server(arrival.node, arrival.seq).role == Role::leader;
-    const EventCount heard = run.count({Kind::deliver, arrival.node}, arrival.seq, result.seq);
-    const bool has_majority =
-        run.index().members(result.seq).is_met_by(heard.peers | NodeSet::of(arrival.node));
-    if (!leads || has_majority || !run.sees({raft::Evidence::members})) return statement;
-    const bool is_read = run.index().call(arrival.op)->proposals.empty();
-    statement.add(is_read && lacks_lease(run, arrival) ? " It had no lease, and no quorum:"
-                                                       : " It had no quorum:");
-    return statement.add(" it heard from no majority in the next {0.span}.", {heard});
+    return add_obstacles(run, arrival, result, statement.add("."));
+}
+
+// Describes an operation that timed out although each response so far was a refusal.
+Statement only_refusals(const TraceQueries& run, const Record& last, const Record& result) {
+    Statement statement{last.seq};
+    statement.add("The last response to {0.peer} was a refusal from {0.node}, {1.role}.",
+                  {run.cite(last.seq), run.state(last.node, last.seq)});
+    const Seq first_request = run.first(of_operation(gets(last.node, request), result), 0);
+    return add_obstacles(run, run[first_request], result, statement);
 }
 
 // Describes an operation that timed out although each request that arrived got a response.
@@ -81,11 +105,14 @@ WrongDecision unconfirmed(const TraceQueries& run, const Record& result) {
     if (answer == 0 && !proposals.empty()) {
         const Record& proposal = run[proposals.back()];
         const Seq executed = run.index().executed(entry_of(proposal));
-        if (executed == 0 || executed > result.seq)
-            return Statement{proposal.seq}.add(
+        if (executed == 0 || executed > result.seq) {
+            Statement statement{proposal.seq};
+            statement.add(
                 "{0.node} appended the request as entry {0.index}, but no server executed that "
                 "entry before the client gave up.",
                 {run.cite(proposal.seq)});
+            return add_obstacles(run, proposal, result, statement);
+        }
     }
     if (const Seq lost = run.last(losses, result.seq); lost != 0)
         return Statement{lost}.add("{0.node} responded to {0.peer}, but the response was lost.",
@@ -94,7 +121,9 @@ WrongDecision unconfirmed(const TraceQueries& run, const Record& result) {
     const Seq arrival = run.index().next(result.node, last, [&](const Record& event) {
         return event.kind == Kind::deliver && event.msg == last;
     });
-    if (last == 0 || (arrival != 0 && arrival < result.seq)) return {};
+    if (last == 0) return {};
+    if (arrival != 0 && arrival < result.seq)
+        return answer == 0 ? WrongDecision(only_refusals(run, run[last], result)) : std::nullopt;
     Statement late{last};
     late.add("{0.node} responded to {0.peer}, but the response didn't arrive in time",
              {run.cite(last)});

@@ -68,6 +68,14 @@ Seq fault_behind(const TraceQueries& run, const Journey& message) {
     return uncertain.size() == 1 && message.fate == TrafficClaim::Fate::late ? uncertain[0] : 0;
 }
 
+// Returns true if the message took far longer than usual. Less is enough if a fault is behind it.
+bool is_delayed(const TraceQueries& run, const Record& arrival) {
+    const std::int64_t flight = (arrival.time - run[arrival.msg].time).us;
+    const std::int64_t usual = usual_latency(run).us;
+    return flight > 5 * usual ||
+           (flight > 2 * usual && fault_behind(run, {arrival.msg, arrival.seq}) != 0);
+}
+
 // Returns true if a message that was sent later on the same link has arrived first.
 bool is_overtaken(const TraceQueries& run, const Record& arrival) {
     for (Seq seq = arrival.msg; seq < arrival.seq; ++seq) {
@@ -101,7 +109,7 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const Record& sent = run[arrival.msg];
     const auto kind = static_cast<MessageKind>(arrival.label);
     const bool is_copy = shows(TrafficClaim::Fate::repeated, arrival);
-    const bool is_late = (arrival.time - sent.time).us > 5 * usual_latency(run).us;
+    const bool is_late = is_delayed(run, arrival);
     // The term of a pre-vote needn't be that of its sender.
     const bool is_outdated =
         kind != pre_vote && kind != pre_vote_reply && arrival.term != 0 &&

@@ -65,8 +65,10 @@ WrongDecision commit_of_other_entry(const TraceQueries& run, const Record& event
     const bool names_no_entry = arrival.a == 0;
     if (names_no_entry) return unacknowledged_commit(run, arrival);
     if (confirms_log(run, arrival, index)) return {};
+    // A check may object only when the follower applies the entry.
+    const Seq committed = run.last(does(event.node, TraceKind::committed), event.seq);
     return run.on_arrival(arrival.seq)
-        .about(event.seq)
+        .about(committed > arrival.seq ? committed : event.seq)
         .add(" It committed entry {0.index}. Its log {1.log}, but the leader's {2.log}.",
              {run.cite(event.seq), run.state(event.node, event.seq),
               run.state(arrival.peer, arrival.msg)})
