@@ -2,18 +2,15 @@
 import type { Box } from '../drawing/geometry.js';
 import type { TextStyle } from '../drawing/pen.js';
 import type { Picture } from './drawing.js';
+import { fontSize, labelHeight } from './lanes.js';
 import type { Label } from './spotlight_labels.js';
 
 const badgeWidth = 20;
 
 // The rest of the diagram has the same fonts. Each further one slows the opening of the page.
 function textStyle(diagramWidth: number, line: number): TextStyle {
-  const size = diagramWidth < 600 ? 10 : 12;
+  const size = fontSize(diagramWidth);
   return { color: '', size: line === 0 ? size : size - 1, weight: line === 0 ? 700 : 500 };
-}
-
-export function labelHeight({ lines }: Label, diagramWidth: number): number {
-  return (textStyle(diagramWidth, 0).size! + 3) * lines.length + 4;
 }
 
 // Returns the box for a label at the origin. It is never wider than the lanes.

@@ -1,6 +1,5 @@
 // Computes the layout of the space-time diagram: the rows of steps and faults, and a lane per node.
 import { isBetween, maxConcurrent } from '../engine/faults.js';
-import { labelHeight } from './callouts.js';
 import type { Model } from './model.js';
 import type { Influence } from './spotlight_influence.js';
 import { type EventLabel, eventLabels, type Label } from './spotlight_labels.js';
@@ -51,6 +50,15 @@ function rowsOf({ run, view, axis, spotlight }: Model): { featured: Influence[];
   const lasting = shown.filter((fault) => fault.lasts);
   const wanted = maxConcurrent(lasting) + Math.min(2, shown.length - lasting.length);
   return { featured, rows: Math.min(Math.max(2, 5 - featured.length), wanted) };
+}
+
+// Returns the size of the first line of a label, in a diagram of this width.
+export function fontSize(width: number): number {
+  return width < 600 ? 10 : 12;
+}
+
+export function labelHeight({ lines }: Label, width: number): number {
+  return (fontSize(width) + 3) * lines.length + 4;
 }
 
 function roomFor(labels: Label[], width: number): number {

@@ -129,7 +129,8 @@ function drawLane(picture: Picture, lane: Lane): void {
   const { axis, run } = model;
   const x = (seq: Seq) => layout.x(axis.position(seq));
   const end = (s: { to: Seq }) => (s.to === run.last ? layout.x(axis.total) : x(s.to));
-  pen.line(layout.left, lane.top, layout.width, lane.top, { stroke: theme.line, width: 1, alpha: 0.7 });
+  pen.line(layout.left, lane.top, layout.width, lane.top,
+    { stroke: theme.line, width: 1, alpha: 0.7 });
   const terms = stretches(picture, lane.address, 'term').filter((s) => s.value !== 0);
   for (const s of terms) drawTerm(picture, lane, s, x(s.from), end(s));
   const ups = stretches(picture, lane.address, 'up');

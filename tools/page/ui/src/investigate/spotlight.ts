@@ -89,8 +89,8 @@ export class Spotlight {
   // Returns the delivery that led to a server's event, even if a write lies between them. Returns 0
   // if there is none, or if a later delivery may be the real reason.
   //
-  // A timer is usually an input of its own. But an adapter may collect messages for 3 ms, and only a
-  // message can make a follower commit. So its commit goes back to the one that set the timer.
+  // A timer is usually an input of its own. But an adapter may collect messages for 3 ms, and only
+  // a message can make a follower commit. So its commit goes back to the one that set the timer.
   private inputBehind(seq: Seq): Seq {
     const { cause, node } = this.run.trace.events;
     if (!isServer(node[seq])) return 0;

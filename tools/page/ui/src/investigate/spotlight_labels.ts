@@ -26,8 +26,8 @@ export interface EventLabel extends Label {
 const oneLine = /\S.{0,79}(?=\s|$)|\S{80}/g;
 const mostWrappedLines = 3;
 
-// Returns the labels of the events on the lanes, the most important first. Brief labels leave out the
-// details, which would cover the lanes of a small screen.
+// Returns the labels of the events on the lanes, the most important first. Brief labels leave out
+// the details, which would cover the lanes of a small screen.
 export function eventLabels(
   { run, report, servers, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): EventLabel[] {
   const { arrivals, decisive, events, input, operations, server, staleRead, write } = spotlight;
