@@ -104,10 +104,11 @@ TEST(SnapshotMembers, ExcuseNothingAsKnownUntilAServerLoadsThem) {
         Growing cluster;
         cluster.safety.findings().ignore({"snapshot_members"});
         cluster.save(n1, 3, three);
-        cluster.save(n4, loaded, {}, ObservationKind::snapshot_loaded);
+        cluster.snapshot(n4, ObservationKind::snapshot_loaded, n1, loaded);
         cluster.save(n4, loaded, {}, ObservationKind::restored);
         cluster.term(n4, 2);
         cluster.voted(n4, n4);
+        cluster.sync(n4);
         cluster.role(n4, Role::candidate);
         cluster.vote_for(n4, n2);
         EXPECT_EQ(cluster.failures(), loaded == 3 ? "" : "latest_configuration.not_in_use ");
