@@ -82,7 +82,7 @@ const harms = {
   'two leaders': /two_leaders/, 'two votes in one term': /two_votes/, 'forgotten vote': /vote.erased/,
   'leader without a majority': /recount.votes/, 'commit without a majority': /recount.ack/,
   'two majorities': /disjoint/, 'overlapping changes': /^one_change/, 'lost member': /^members_as/,
-  'wrong members': /^latest_configuration/, 'logs differ': /^log_matching/,
+  'wrong members': /^latest_configuration|^snapshot_members/, 'logs differ': /^log_matching/,
   'servers disagree': /different_states/, 'different data': /applied_other_entry/,
   'wrong snapshot': /safety.snapshot/, 'uncommitted data': /applied_uncommitted/,
   'executed twice': /^exactly_once/, 'applied twice': /^exactly_once/,
