@@ -149,6 +149,7 @@ void Raft::load_snapshot() {
     loaded.peer = leader();
     loaded.entry = snapshot_.last();
     loaded.hash = snapshot_.log_hash();
+    loaded.configuration = configuration_in(snapshot_, settings_).configuration;
 
     const ConfigurationEntry before = configurations_.latest();
     configurations_ = ConfigurationLog(configuration_in(snapshot_, settings_));

@@ -13,8 +13,6 @@ void Checkers::snapshot_taken(ObservedServer& s, const Observation& o) {
     if (!has(committed_log) && s.log.holds(o.entry) && s.log.base() <= committed_.last().index)
         committed_.extend_from(s.log, o.entry.index);
     if (state_machine_safety_of_snapshots(s, o.entry)) state_machine_safety_of_contents(s, o);
-    if (o.configuration == Configuration() && configurations_.size() > 1)
-        findings().skip_without(Evidence::members_of_snapshots);
     snapshot_members(s, o);
     s.snapshot = o.entry.index;
     forget_what_snapshots_cover();
@@ -27,7 +25,7 @@ void Checkers::snapshot_loaded(ObservedServer& s, const Observation& o) {
     monotonic_commit(s, last);
     discover_commit(s, o.entry);
     if (state_machine_safety_of_snapshots(s, o.entry)) log_matching_of_prefix(s, o.entry, o.hash);
-    snapshot_members(s, o);
+    if (!s.is_recovering) snapshot_members(s, o);
 
     const TermRuns& covered = log_up_to(o.entry);
     const Index from = std::min(TermRuns::first_difference(s.log, covered), next(last));
@@ -107,7 +105,8 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
 // its last entry. A later configuration may yet be overwritten, and a server that has loaded it has
 // nothing to go back to. Cost: one lookup for each later configuration.
 void Checkers::snapshot_members(const ObservedServer& s, const Observation& o) {
-    if (o.configuration == Configuration()) return;
+    if (o.configuration == Configuration())
+        return findings().skip_without(Evidence::members_of_snapshots);
     const ConfigurationEntry* in_force = known_configuration_at(o.entry);
     if (in_force == nullptr) return;
     count_comparison(Check::snapshot_members);

@@ -83,19 +83,14 @@ TEST(SnapshotMembers, AreNotComparedWithAnEntryWhoseMembersNobodyHasShown) {
     }
 }
 
-TEST(SnapshotMembers, AreNamedAsSkippedIfAnAdapterOmitsThemAfterAChange) {
-    CheckerHarness unchanged;
-    unchanged.elect(n1, 1, n2);
-    unchanged.replicate(n1, n2);
-    unchanged.commit(n1, 1);
-    unchanged.snapshot(n1, ObservationKind::snapshot_taken, n1, 1);
-    EXPECT_TRUE(unchanged.safety.skipped().empty());
-
-    Growing cluster;
-    cluster.save(n1, 3, {});
-    EXPECT_EQ(describe(cluster.safety.skipped()),
-              "checked: 36 of 37; not checked: snapshot_members (the members in snapshots are "
-              "unknown)");
+TEST(SnapshotMembers, AreNamedAsSkippedIfAnAdapterOmitsThem) {
+    for (const auto kind : {ObservationKind::snapshot_taken, ObservationKind::snapshot_loaded}) {
+        Growing cluster;
+        cluster.save(n3, 3, {}, kind);
+        EXPECT_EQ(describe(cluster.safety.skipped()),
+                  "checked: 36 of 37; not checked: snapshot_members (the members in snapshots are "
+                  "unknown)");
+    }
 }
 
 // n4 counts its votes among three servers. That follows from the snapshot only if it was loaded.
