@@ -145,8 +145,14 @@ void Cluster::note_commit(raft::Index index) {
         commit_times_.emplace_back(index, world_.now());
 }
 
+bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
+    return said.kind == raft::ObservationKind::role_changed && said.node == last_elected_ &&
+           elected_at_ == world_.now() && view(said.node).role == raft::Role::leader;
+}
+
 void Cluster::on_observation(const raft::Observation& said) {
     if (said.kind == raft::ObservationKind::commit_advanced) note_commit(said.entry.index);
+    if (look_at_brief_leader_ && ends_brief_leadership(said)) look_at_brief_leader_();
     ++changes_;
     const sim::Seq event = emitter_.emit(said);
     ServerView& view = views_[said.node];
@@ -162,7 +168,7 @@ void Cluster::on_observation(const raft::Observation& said) {
         if (last_elected_ != nobody && last_elected_ != said.node)
             former_leader_ = NodeSet::of(last_elected_);
         last_elected_ = said.node;
-        unsettled_at_ = world_.now();
+        elected_at_ = unsettled_at_ = world_.now();
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
     }

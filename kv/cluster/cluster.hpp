@@ -120,6 +120,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     raft::Settings& next_start_of(NodeId node) { return next_starts_.at(node); }
     // Calls `actor` after each election and each committed configuration. May be null.
     void notify(sim::Actor* actor) { notified_ = actor; }
+    // Calls `look` just before a leader steps down at the instant of its election. Both may happen
+    // in one event, so that nobody who looks between events would see it lead.
+    void on_brief_leader(std::function<void()> look) { look_at_brief_leader_ = std::move(look); }
     const ClusterSettings& settings() const { return settings_; }
 
     // -- Clients ----------------------------------------------------------------------------------
@@ -230,6 +233,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void report_moved_leases();
     bool has_settled() const;
     void note_commit(raft::Index index);
+    bool ends_brief_leadership(const raft::Observation& said) const;
     void members_changed();
     void report_replaced(NodeId node);
     void note_version(const raft::Settings& start);
@@ -256,6 +260,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     Time unsettled_at_;    // by an election or a committed configuration
     bool has_seen_pre_vote_ = false;
     sim::Actor* notified_ = nullptr;
+    std::function<void()> look_at_brief_leader_;
+    Time elected_at_;                 // of `last_elected_`
     std::vector<Replica*> replicas_;  // by NodeId; null while down
     std::vector<Client*> client_of_;  // by NodeId
     OperationTracker operations_;

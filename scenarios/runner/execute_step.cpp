@@ -86,6 +86,7 @@ void StepRunner::execute(const Watch& watch, const Step& step) {
         std::erase_if(watches_, [&step](const ActiveWatch& old) { return old.step == &step; });
     watches_.push_back({&watch, &step, key_of(step), until});
     checked_changes_ = ~std::uint64_t{0};  // check it at once
+    cluster_.on_brief_leader([this] { check_watches(); });
     if (watch.lasting.has_value()) cursor_ = Until{until};
 }
 
@@ -159,8 +160,34 @@ void StepRunner::execute(const Administration& request, const Step& step) {
                                                  step.text, list_of(who & learners), now)});
     if (request.kind < Administration::Kind::snapshot)
         return administrator_.submit({request.kind, who, request.lasting, &step, learners});
+    if (request.operation.empty() && !scenario_.setup.is_lenient && is_behind_first_entry(who)) {
+        cursor_ = Lagging{who, &step, cluster_.world().now() + scenario_.setup.raft.election.max};
+        return;
+    }
+    operate(who, step);
+}
+
+// `c1 put x 1 -> ok` precedes `snapshot n2`, but many libraries tell the follower n2 of that commit
+// only with the next heartbeat.
+bool StepRunner::is_behind_first_entry(NodeSet nodes) const {
+    NodeSet have_applied;
+    for (const NodeId id : cluster_.up())
+        if (cluster_.view(id).applied != raft::Index{}) have_applied.insert(id);
+    return !have_applied.is_empty() && !((nodes & cluster_.up()) - have_applied).is_empty();
+}
+
+bool StepRunner::has_caught_up(const Lagging& lagging) {
+    if (is_behind_first_entry(lagging.nodes) && cluster_.world().now() < lagging.deadline)
+        return false;
+    operate(lagging.nodes, *lagging.step);
+    return !failure_.has_value();
+}
+
+void StepRunner::operate(NodeSet nodes, const Step& step) {
+    const Administration& request = std::get<Administration>(step.action);
     const std::string& name = request.operation;
-    for (const NodeId id : who)
+    const std::string now = to_text(cluster_.world().now());
+    for (const NodeId id : nodes)
         if (const char* obstacle =
                 name.empty() ? administrator_.take_snapshot(id)
                              : administrator_.operate(id, name, request.seed, key_of(step)))

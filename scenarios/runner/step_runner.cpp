@@ -143,6 +143,7 @@ bool StepRunner::can_continue() {
     if (const auto* electing = std::get_if<Electing>(&cursor_)) return is_elected(*electing);
     if (const auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
     if (const auto* forcing = std::get_if<Forcing>(&cursor_)) return is_forced(*forcing);
+    if (const auto* lagging = std::get_if<Lagging>(&cursor_)) return has_caught_up(*lagging);
     return is_answered(std::get<Answer>(cursor_));
 }
 
@@ -249,6 +250,7 @@ Time StepRunner::wakes_at() const {
     if (const auto* answer = std::get_if<Answer>(&cursor_)) next = answer->deadline;
     if (const auto* stopping = std::get_if<Stopping>(&cursor_)) next = stopping->deadline;
     if (const auto* forcing = std::get_if<Forcing>(&cursor_)) next = forcing->deadline;
+    if (const auto* lagging = std::get_if<Lagging>(&cursor_)) next = lagging->deadline;
     if (const auto* electing = std::get_if<Electing>(&cursor_))
         next = electing->campaign->wakes_at();
     return next;
@@ -333,7 +335,8 @@ std::string StepRunner::what_is_running() const {
         what = fmt::format("{} still waits because {}", step,
                            what_it_saw(conditions(), awaiting->await->condition, awaiting->key));
     if (std::holds_alternative<Answer>(cursor_) || std::holds_alternative<Electing>(cursor_) ||
-        std::holds_alternative<Stopping>(cursor_) || std::holds_alternative<Forcing>(cursor_))
+        std::holds_alternative<Stopping>(cursor_) || std::holds_alternative<Forcing>(cursor_) ||
+        std::holds_alternative<Lagging>(cursor_))
         what = step + " is not over";
     return what + active_faults_.clause();
 }

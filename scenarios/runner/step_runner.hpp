@@ -120,7 +120,13 @@ class StepRunner {
         const Step* step = nullptr;
         Time deadline;
     };
-    using Cursor = std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping, Forcing>;
+    struct Lagging {  // a `snapshot` of servers that have yet to apply their first entry
+        NodeSet nodes;
+        const Step* step = nullptr;
+        Time deadline;
+    };
+    using Cursor =
+        std::variant<Nothing, Until, Awaiting, Answer, Electing, Stopping, Forcing, Lagging>;
 
     // Where a load comes from, and its outcome.
     struct LoadRecord {
@@ -153,6 +159,10 @@ class StepRunner {
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
     bool has_stopped(const Stopping& stopping);
+    bool is_behind_first_entry(NodeSet nodes) const;
+    bool has_caught_up(const Lagging& lagging);
+    // Takes a snapshot, or does an operation of the adapter, on each of the nodes.
+    void operate(NodeSet nodes, const Step& step);
     // These four are in operator/.
     void begin_restart(const Administration& request, NodeSet servers, const Step& step);
     void end_restart(const Stopping& stopping);

@@ -53,6 +53,14 @@ TEST(Snapshots, CannotBeTakenWithoutARunningStore) {
     EXPECT_TRUE(says("wait 1s\npause n1\n", "it is paused"));
 }
 
+TEST(Snapshots, WaitForAFollowerThatHasNotHeardOfTheFirstCommit) {
+    const std::string steps = "elect n1\nc1 put x 1 -> ok\nsnapshot n3\n";
+    const std::string fault = " append_entries from n1 to n3";
+    EXPECT_EQ(complaint(play("delay" + fault + " by 100ms\n" + steps)), "");
+    EXPECT_NE(complaint(play("drop" + fault + "\n" + steps)).find("it has applied nothing"),
+              std::string::npos);
+}
+
 // Each write of an installation may be the last: the chunks, the snapshot, and the discarding.
 TEST(Snapshots, SurviveACrashAtEachWrite) {
     for (const char* style : {"losing", "keeping", "tearing"}) {
