@@ -157,7 +157,8 @@ Explanation with_evidence(Explanation explanation, const sim::Trace& trace) {
     for (Sentence& each : explanation.sentences) {
         const sim::Seq seq = each.events.front();
         // The sentence about a refused start quotes these lines already.
-        if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot)
+        if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot &&
+            !ends_before_its_failure(explanation, trace))
             each.log = log.take_lines_of(seq);
     }
     if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")
@@ -326,7 +327,7 @@ void mark_described_event(Explanation& explanation, const TraceIndex& index) {
     if (described == 0 || described == explanation.cause) return;
     explanation.detected_at = std::exchange(explanation.cause, described);
     const std::string words = words_of(Claim{index.claim_about(described)});
-    if (check == raft::Check::latest_configuration)
+    if (check == raft::Check::latest_configuration && !index.is(described, TraceKind::configured))
         explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
     const auto tells_it = [&](const Sentence& told) { return told.events[0] == described; };
     if (std::none_of(explanation.sentences.begin(), explanation.sentences.end(), tells_it))

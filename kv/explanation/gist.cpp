@@ -218,6 +218,12 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
     return has_news ? words_of(step) : "";
 }
 
+bool ends_before_its_failure(const Explanation& explanation, const sim::Trace& trace) {
+    return explanation.gist.empty() && !trace.findings.empty() &&
+           trace.findings.front().name == "crash" && explanation.cause == trace.records.size() &&
+           trace.records.back().time < trace.findings.front().at;
+}
+
 sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index) {
     const NodeId server = index.event(seen).node;
     // A lost entry shows only once the restarted server has listed all that it has.
@@ -241,7 +247,8 @@ sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index)
 // first. Other events that their sentences cite fill the remaining rows.
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace) {
     const sim::Seq cause = explanation.cause;
-    if (cause == 0 || trace.findings.empty()) return {};
+    if (cause == 0 || trace.findings.empty() || ends_before_its_failure(explanation, trace))
+        return {};
     std::vector<sim::Seq> essential{cause};
     std::vector<sim::Seq> cited;
     for (const Sentence& sentence : explanation.sentences) {

@@ -97,6 +97,19 @@ TEST(MarkedEvent, IsTheWrongSnapshotAndNotTheFollowerThatLoadsIt) {
                         marked_line(short_text(explained("snapshot_without_config", 1))));
 }
 
+// The process died in a call that the trace doesn't have, so its last event is a bystander's.
+TEST(MarkedEvent, IsNoneIfTheTraceEndsBeforeACrash) {
+    sim::Trace trace = explained(scenario_of("nodes 3\nc1 put x 1 -> ok\n"), 1).trace;
+    const sim::Record last = trace.records.back();
+    const kv::OfflineJudgement offline = kv::judge_offline(trace);
+    const linearizability::Verdict verdict = linearizability::check(offline.history);
+    for (const Duration later : {Duration{0}, Duration{1}}) {
+        trace.findings = {
+            {"safety", "crash", "crash.x", "it crashed", last.time + later, last.seq}};
+        EXPECT_EQ(kv::explain(trace, {offline.findings, verdict}).evidence.empty(), later.us > 0);
+    }
+}
+
 TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     ExplainedRun run = explained(
         scenario_of("nodes 3\nmutation vote_before_persist\ndisk n2 n3 slow by 50ms\nelect n1\n"),
@@ -203,6 +216,8 @@ TEST(MissedAnswer, ATimeoutAfterRefusalsNamesTheLostQuorum) {
     const std::string write = short_text(start + "crash n2 n3\nwait 1s\nc1 put x 1 -> ok\n");
     EXPECT_PRED_FORMAT2(IsSubstring, "It had no quorum", write);
     EXPECT_PRED_FORMAT2(IsNotSubstring, "stepped down", write);
+    EXPECT_PRED_FORMAT2(IsSubstring, "A request to n1 was lost.",
+                        short_text(start + "isolate n1 from c1\nc1 put x 1 -> ok\n"));
 }
 
 const std::string late_vote =

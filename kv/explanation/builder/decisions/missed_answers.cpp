@@ -9,6 +9,10 @@ EventPattern of_operation(const EventPattern& pattern, const Record& event) {
     return pattern.where(&EventPattern::operation, event.op.value);
 }
 
+bool went_to_down_server(const Record& drop) {
+    return drop.b == static_cast<std::uint64_t>(sim::DropCause::down);
+}
+
 // Describes the last request of an operation that reached no server.
 WrongDecision undelivered(const TraceQueries& run, const Record& result) {
     const Seq sent = run.last(of_operation(sends(result.node, request), result), result.seq);
@@ -17,7 +21,7 @@ WrongDecision undelivered(const TraceQueries& run, const Record& result) {
     Statement statement{dropped != 0 ? dropped : sent};
     statement.add("No request of {0.node} reached a server", {run.cite(statement.seq)});
     if (dropped == 0) return end_with_fault(run, {sent, result.seq}, statement.add(" in time"));
-    const bool is_down = run[dropped].b == static_cast<std::uint64_t>(sim::DropCause::down);
+    const bool is_down = went_to_down_server(run[dropped]);
     return statement.add(is_down ? ": the last one went to {0.peer}, which was down."
                                  : ": the last one, to {0.peer}, was lost.",
                          {run.cite(dropped)});
@@ -91,6 +95,10 @@ Statement only_refusals(const TraceQueries& run, const Record& last, const Recor
     Statement statement{last.seq};
     statement.add("The last response to {0.peer} was a refusal from {0.node}, {1.role}.",
                   {run.cite(last.seq), run.state(last.node, last.seq)});
+    // A follower names the leader, but the client may be cut off from that.
+    if (const Seq lost = run.last(of_operation({Kind::drop, result.node}, result), result.seq);
+        lost != 0 && !went_to_down_server(run[lost]))
+        statement.add(" A request to {0.peer} was lost.", {run.cite(lost)});
     const Seq first_request = run.first(of_operation(gets(last.node, request), result), 0);
     return add_obstacles(run, run[first_request], result, statement);
 }
