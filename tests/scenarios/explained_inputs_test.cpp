@@ -100,6 +100,8 @@ TEST(MarkedEvent, IsTheWrongSnapshotAndNotTheFollowerThatLoadsIt) {
 // The process died in a call that the trace doesn't have, so its last event is a bystander's.
 TEST(MarkedEvent, IsNoneIfTheTraceEndsBeforeACrash) {
     sim::Trace trace = explained(scenario_of("nodes 3\nc1 put x 1 -> ok\n"), 1).trace;
+    while (trace.records.back().kind != sim::Kind::send || trace.records.back().cause == 0)
+        trace.records.pop_back();
     const sim::Record last = trace.records.back();
     const kv::OfflineJudgement offline = kv::judge_offline(trace);
     const linearizability::Verdict verdict = linearizability::check(offline.history);

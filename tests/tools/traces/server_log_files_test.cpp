@@ -60,7 +60,7 @@ TEST(ServerLogFiles, HaveAResultInJson) {
     EXPECT_EQ(line["verdict"], "safety");
     EXPECT_EQ(line["exit"], 1);
     EXPECT_EQ(line["findings"][0]["name"], "log_matching");
-    EXPECT_EQ(line["not_checked"].size(), 35U);
+    EXPECT_EQ(line["not_checked"].size(), 36U);
 }
 
 TEST(ServerLogFiles, AreVacuousIfNoPropertyCanBeChecked) {
