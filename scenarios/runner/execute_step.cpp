@@ -184,7 +184,7 @@ bool StepRunner::has_caught_up(const Lagging& lagging) {
 }
 
 void StepRunner::operate(NodeSet nodes, const Step& step) {
-    const Administration& request = std::get<Administration>(step.action);
+    const auto& request = std::get<Administration>(step.action);
     const std::string& name = request.operation;
     const std::string now = to_text(cluster_.world().now());
     for (const NodeId id : nodes)
