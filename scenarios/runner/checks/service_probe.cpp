@@ -1,10 +1,22 @@
 // Sends a write and a read to one server, and follows their results.
 #include "scenarios/runner/checks/service_probe.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
 namespace whitewater::scenarios {
+
+namespace {
+
+// Returns a time for one attempt that any healthy server can meet. The scenario's own may be 4 ms,
+// where a commit takes 15. Each retry then replaces or refuses the attempt before it, and no Raft
+// could answer (Cases.test_hasty_clients_at_one_server).
+Duration patient_attempt(const kv::ClusterSettings& settings) {
+    return std::max(settings.client.attempt, settings.raft.election_max);
+}
+
+}  // namespace
 
 void ServiceProbe::ask(NodeId server) {
     if (cluster_.world().now() < next_try_) return;
@@ -24,6 +36,7 @@ void ServiceProbe::submit(NodeId server, kv::Request request) {
     task.op = {key_.with(++operations_).bits() | 1};  // an ID is never 0
     task.via = server;
     task.timeout = timeout_;
+    if (has_failed_) task.attempt = patient_attempt(cluster_.settings());
     task.done = [this, server, kind = request.kind](const kv::OperationResult& result) {
         const bool is_answered = result.ending == kv::OperationResult::Ending::answered;
         if (is_answered && kind != kv::OperationKind::get) {
@@ -31,6 +44,7 @@ void ServiceProbe::submit(NodeId server, kv::Request request) {
             return submit(server, kv::Request::get("closing"));
         }
         has_read_ = is_answered;
+        has_failed_ |= !is_answered;
         next_try_ = cluster_.world().now() + cluster_.settings().raft.heartbeat;
     };
     task.request = std::move(request);

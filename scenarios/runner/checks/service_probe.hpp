@@ -35,6 +35,7 @@ class ServiceProbe {
     std::uint64_t operations_ = 0;
     bool has_written_ = false;
     bool has_read_ = false;
+    bool has_failed_ = false;  // any operation so far
 };
 
 }  // namespace whitewater::scenarios
