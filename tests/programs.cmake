@@ -37,11 +37,12 @@ whitewater_test_library(random_history LINKS whitewater::linearizability
 
 # Adds the program NAME_tests and labels its tests NAME, which is the last part of FOLDER. It has
 # every source in FOLDER and below that no earlier target has. The tests that match one of the
-# patterns SLOW are in the tier `ci`.
+# patterns SLOW are in the tier `ci`. Those that match one of TOGETHER share runs that they cache, so
+# they run in one process, as the test NAME/together.
 #
 # Each program takes ten seconds to compile before its first test, so prefer one that exists.
 function(whitewater_test folder)
-  cmake_parse_arguments(ARG "" "" "SLOW;WITHOUT;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "" "SLOW;TOGETHER;WITHOUT;LINKS" ${ARGN})
   cmake_path(GET folder FILENAME name)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ${folder}/*.cpp)
   list(REMOVE_ITEM sources ${shared_sources})
@@ -51,13 +52,21 @@ function(whitewater_test folder)
   set(shared_sources ${shared_sources} ${sources} PARENT_SCOPE)
   add_executable(${name}_tests ${sources})
   whitewater_test_code(${name}_tests ${ARG_LINKS} test_support GTest::gtest_main)
-  set(filter "")
-  if(ARG_SLOW AND NOT ci IN_LIST running_tiers)
-    list(JOIN ARG_SLOW : patterns)
-    set(filter TEST_FILTER -${patterns})
+  set(excluded ${ARG_TOGETHER})
+  if(ARG_TOGETHER)
+    list(JOIN ARG_TOGETHER : patterns)
+    whitewater_script(${name}/together ${name} COMMAND ${name}_tests --gtest_filter=${patterns})
+  endif()
+  if(NOT ci IN_LIST running_tiers)
+    list(APPEND excluded ${ARG_SLOW})
     foreach(pattern ${ARG_SLOW})
       whitewater_left_to(ci ${pattern} ${name})
     endforeach()
+  endif()
+  set(filter "")
+  if(excluded)
+    list(JOIN excluded : patterns)
+    set(filter TEST_FILTER -${patterns})
   endif()
   gtest_discover_tests(${name}_tests ${filter} PROPERTIES LABELS ${name} DISCOVERY_TIMEOUT 60)
 endfunction()
@@ -76,10 +85,14 @@ whitewater_test(kv LINKS ${bugs} whitewater::kv whitewater::trace)
 whitewater_test(scenarios/bugs LINKS ${bugs} raft_harness)
 whitewater_test(scenarios/checkers LINKS ${bugs} whitewater::scenarios)
 whitewater_test(scenarios/language LINKS whitewater::language)
-whitewater_test(scenarios WITHOUT fingerprint live/samples SLOW Shrinker/StoryOfABug.* Swarm/FindsAPlantedBug.*
+whitewater_test(scenarios WITHOUT fingerprint live/samples
+  SLOW Shrinker/StoryOfABug.* Shrinker.BeginsAgainIf* Swarm/FindsAPlantedBug.*
+    ShortGames.TakeAQuarter*
+  TOGETHER ExplanationsOfBugs.* ExplainedCause.* Gist.* Evidence.HasTheCause*
   LINKS ${bugs} whitewater::testing whitewater::budgets)
 whitewater_test(tools WITHOUT cpp server replay
   SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
+    Merge.SurvivesDamage*
   LINKS ${bugs} whitewater::tools)
 if(TARGET whitewater-server AND ci IN_LIST running_tiers)
   whitewater_test(tools/server LINKS world_harness whitewater::server)
