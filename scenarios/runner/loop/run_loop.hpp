@@ -100,7 +100,7 @@ class RunLoop {
     bugs::Planted planted_;  // before the cluster, whose servers have the bug from the start
     sim::Trace discarded_;
     sim::Collector collector_;
-    FeatureWatch features_{options_.guest};
+    FeatureWatch features_{options_.guest, scenario_};
     kv::Cluster cluster_;
     StepRunner steps_;
     std::optional<LivenessPhase> phase_;

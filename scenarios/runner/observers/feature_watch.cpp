@@ -7,6 +7,7 @@
 #include <variant>
 
 #include "raft/guest/state/request.hpp"
+#include "scenarios/language/features.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 
 namespace whitewater::scenarios {
@@ -209,7 +210,7 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
     bool has_heard_from_peer_ = false;
 };
 
-FeatureWatch::FeatureWatch(const GuestRaft* guest) {
+FeatureWatch::FeatureWatch(const GuestRaft* guest, const Scenario& scenario) : scenario_(scenario) {
     if (guest != nullptr) traits_ = guest->adapter().traits();
 }
 
@@ -225,7 +226,10 @@ std::set<std::string> FeatureWatch::asked() const {
     const bool hides_snapshots =
         traits_.hides_log && !further_.contains(feature_names::snapshot_reports);
     Features requested = asked_;
-    if (hides_snapshots) requested.reset(snapshots);
+    // A log that merely outgrows the default interval is no request either.
+    if (requested[snapshots] &&
+        (hides_snapshots || !features_of(scenario_).contains(Feature::snapshots)))
+        requested.reset(snapshots);
     std::set<std::string> names = names_in(requested);
     if (has_offered_snapshot_) names.emplace(feature_names::snapshot_offers);
     return names;

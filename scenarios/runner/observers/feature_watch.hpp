@@ -10,6 +10,7 @@
 #include <string_view>
 
 #include "raft/guest/whitewater.h"
+#include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/observers/timer_watch.hpp"
 
 namespace whitewater::scenarios {
@@ -66,8 +67,8 @@ inline constexpr std::array watched_requests = {
 
 class FeatureWatch {
   public:
-    // `guest` has the Raft's declarations, and may be null.
-    explicit FeatureWatch(const GuestRaft* guest);
+    // `guest` has the Raft's declarations, and may be null. `scenario` must outlive this object.
+    FeatureWatch(const GuestRaft* guest, const Scenario& scenario);
 
     // Returns a factory whose servers report to this object, which must outlive them.
     kv::ConsensusFactory watching(kv::ConsensusFactory factory);
@@ -92,6 +93,7 @@ class FeatureWatch {
         raft::Term term;
     };
 
+    const Scenario& scenario_;
     raft::Traits traits_;
     TimerWatches timers_;
     Features asked_;

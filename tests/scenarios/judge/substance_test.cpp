@@ -52,6 +52,9 @@ TEST(Substance, NeedsEachFeatureThatWasAskedForToWorkOnce) {
          "operations\n"
          "await load done within 9s\n",
          ignoring<raft::Compact>(), "unused_feature.snapshots "},
+        {"elect n1\nload c1 put 100% on 1 keys every 1ms for 1100 operations\n"
+         "await load done within 60s\n",
+         ignoring<raft::Compact>(), ""},
         {"spares 1\nelect n1\nadd n4 as learner for 300ms\n", ignoring<raft::ChangeMembers>(),
          "unused_feature.membership unused_feature.learners "},
         {"spares 2\nelect n1\nmembers n1 n4 n5 for 500ms\n", ignoring<raft::ChangeMembers>(),
