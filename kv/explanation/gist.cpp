@@ -109,7 +109,7 @@ std::string summary_of_agreement(const Step& step) {
         return fmt::format("{} voted for {} in term {}, although its own log was more up to date.",
                            name_of(claim->voter), name_of(claim->candidate), claim->term);
     if (const auto* claim = wrong_claim_in<RepeatedExecutionClaim>(step))
-        return fmt::format("{} executed a retry of {} as {}, although it had taken effect as {}.",
+        return fmt::format("{} executed {} again as {}, although it had taken effect as {}.",
                            name_of(claim->server), quoted_request(claim->request),
                            name(claim->entry), name(claim->first_entry));
     if (const auto* claim = wrong_claim_in<EventClaim>(step)) return words_of(Claim{*claim});

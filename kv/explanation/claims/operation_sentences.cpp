@@ -58,8 +58,7 @@ std::string sentence(const RetryClaim& claim) {
 
 std::string sentence(const RepeatedExecutionClaim& claim) {
     std::string text = fmt::format(
-        "{} took effect again when {} executed a retry of it as {}. It had already taken effect as "
-        "{}",
+        "{} took effect again when {} executed it as {}. It had already taken effect as {}",
         operation_text(claim.client, claim.request), name_of(claim.server), name(claim.entry),
         name(claim.first_entry));
     if (claim.between != 0)

@@ -91,7 +91,7 @@ Statement& end_with_fault(const TraceQueries& run, const Journey& message, State
 
 // Returns what was unusual about the message that led to a server's action, and which fault caused
 // that. Returns nullopt unless the message was late, overtaken, duplicated, or from an earlier
-// term.
+// term. For a repeated operation, that message is the request which put it into the log again.
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action);
 
 }  // namespace whitewater::kv::decisions

@@ -149,7 +149,10 @@ WrongDecision reason_for(const TraceQueries& run, const Record& result) {
     for (Seq seq = run.first(requests, 0); seq != 0 && seq < result.seq;
          seq = run.first(requests, seq)) {
         const Seq response = run.first(of_operation(sends(run[seq].node, reply), result), seq);
-        if (response == 0 || response > result.seq) return silence(run, run[seq], result);
+        // A response after a restart is one to a later attempt.
+        if (response == 0 || response > result.seq ||
+            run.last({Kind::crash, run[seq].node}, response) > seq)
+            return silence(run, run[seq], result);
     }
     return unconfirmed(run, result);
 }

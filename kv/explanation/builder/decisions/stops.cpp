@@ -48,7 +48,9 @@ Seq unused_change_in_log(const TraceQueries& run, const Record& event) {
     const Record& in_use = run[run.last(does(event.node, TraceKind::configured), event.seq)];
     const ServerView server = run.index().server(event.node, event.seq);
     if (change.a <= in_use.a || server.term_at({change.a}) != raft::Term{change.term}) return 0;
-    return run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
+    const Seq append = run.first(changes(nobody).index_at_least(change.a).in_term(change.term), 0);
+    // libraft's log begins with the first members, which are no change.
+    return last_request(run, append) == 0 ? 0 : append;
 }
 
 // Adds rare events in the server's past, such as a restart, to the statement, because a panic often

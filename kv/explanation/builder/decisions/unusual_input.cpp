@@ -50,11 +50,20 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
     return 2 * added >= (until - sent.time).us;
 }
 
+// Returns true if the fault adds a delay far above the usual latency, and the message had that one.
+bool has_delay_of(const TraceQueries& run, Seq fault, const Journey& message) {
+    const std::int64_t longest_usual = 5 * usual_latency(run).us;
+    const auto delay = static_cast<std::int64_t>(
+        run.index().details(fault).find(sim::DetailKey::by_us).value_or(0));
+    const std::int64_t flight = (run[message.until].time - run[message.sent].time).us;
+    return delay > longest_usual && flight >= delay && flight - delay <= longest_usual;
+}
+
 // Returns the fault that has delayed or copied the message, or 0 if that is uncertain.
 //
 // The trace doesn't say which messages `hold any 5%` or `duplicate any #3` picks. Such a fault is
-// named only for a late message that no other fault explains, and never for a copy, which the
-// network may have made by itself.
+// named only for a late message that no other fault explains. The network may have made a copy by
+// itself, so that must also have come after the fault's own delay.
 Seq fault_behind(const TraceQueries& run, const Journey& message) {
     std::vector<Seq> uncertain;
     for (Seq fault = run.last({Kind::fault_on}, message.until - 1); fault != 0;
@@ -65,7 +74,9 @@ Seq fault_behind(const TraceQueries& run, const Journey& message) {
             return fault;
         uncertain.push_back(fault);
     }
-    return uncertain.size() == 1 && message.fate == TrafficClaim::Fate::late ? uncertain[0] : 0;
+    if (uncertain.size() != 1) return 0;
+    const bool is_late = message.fate == TrafficClaim::Fate::late;
+    return is_late || has_delay_of(run, uncertain[0], message) ? uncertain[0] : 0;
 }
 
 // Returns true if the message took far longer than usual. Less is enough if a fault is behind it.
@@ -86,6 +97,38 @@ bool is_overtaken(const TraceQueries& run, const Record& arrival) {
     return false;
 }
 
+// If a server applies an operation for the second time, says how it got into the log again: by a
+// copy of the request, or by a retry after a lost response. Otherwise, returns nullopt.
+std::optional<Statement> origin_of_repetition(const TraceQueries& run, const Record& applied) {
+    const Call* call = run.index().call(run.index().operation_in(entry_of(applied)));
+    if (call == nullptr) return {};
+    const auto again = std::find_if(call->proposals.begin(), call->proposals.end(), [&](Seq seq) {
+        return entry_of(run[seq]) == entry_of(applied);
+    });
+    const auto was_executed = [&](Seq seq) {
+        const Seq executed = run.index().executed(entry_of(run[seq]));
+        return executed != 0 && executed < applied.seq;
+    };
+    if (again == call->proposals.end() ||
+        std::none_of(call->proposals.begin(), again, was_executed))
+        return {};
+    const Record& arrival = run[run[*again].cause];
+    if (arrival.kind != Kind::deliver || arrival.label != static_cast<std::uint8_t>(request))
+        return {};
+    if (shows(TrafficClaim::Fate::repeated, arrival)) {
+        Statement copy{arrival.seq};
+        copy.add("The request for that entry was a duplicate of one that {0.node} had sent",
+                 {run.cite(arrival.msg), run.cite(arrival.seq)});
+        return end_with_fault(run, {arrival.msg, arrival.seq, TrafficClaim::Fate::repeated}, copy);
+    }
+    const Seq lost = run.last(
+        EventPattern{Kind::drop}.labeled(reply).where(&EventPattern::operation, call->op.value),
+        arrival.msg);
+    if (lost < call->proposals.front()) return {};
+    return Statement{lost}.add("{0.peer} had retried after a response of {0.node} was lost.",
+                               {run.cite(lost)});
+}
+
 }  // namespace
 
 Statement& end_with_fault(const TraceQueries& run, const Journey& message, Statement& statement) {
@@ -99,13 +142,13 @@ Statement& end_with_fault(const TraceQueries& run, const Journey& message, State
 }
 
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
+    // Applying an entry follows from the log, whichever message has let the server get there.
+    if (run.index().is(action, TraceKind::applied)) return origin_of_repetition(run, run[action]);
     const Record& arrival = run[run.triggering_input(action)];
     if (arrival.kind != Kind::deliver || !is_node(arrival.node) || arrival.msg == 0) return {};
     // n3 gets a request, waits for a write, and meanwhile gets a reply. The trace links all that
     // n3 does after that write to the request, although it may be handling the reply.
     if (run.last({Kind::deliver, arrival.node}, action) != arrival.seq) return {};
-    // Applying an entry follows from the log, whichever message has let the server get there.
-    if (run.index().is(action, TraceKind::applied)) return {};
     const Record& sent = run[arrival.msg];
     const auto kind = static_cast<MessageKind>(arrival.label);
     const bool is_copy = shows(TrafficClaim::Fate::repeated, arrival);
