@@ -1,12 +1,17 @@
 // A short explanation marks the event that it describes, and says what was unusual about its input.
 #include <gtest/gtest.h>
 
+#include <filesystem>
+#include <fstream>
+
 #include "kv/explanation/claims/requests.hpp"
 #include "kv/observe/offline.hpp"
 #include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/failure/report/saved_explanation.hpp"
 #include "scenarios/failure/report/short_explanation.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/judge/subcase.hpp"
+#include "sim/trace/binary.hpp"
 #include "tests/scenarios/explained_run.hpp"
 #include "tests/scenarios/play.hpp"
 
@@ -131,6 +136,18 @@ TEST(MarkedEvent, BlamesNoCandidateForVotesThatWereSentTooEarly) {
     EXPECT_FALSE(run.explanation.is_decision) << run.explanation.gist;
 }
 
+TEST(SavedExplanation, OpensWithTheHarmBeforeTheProcessDied) {
+    sim::Trace trace = run_of("count_stale_votes").trace;
+    const sim::Record last = trace.records.back();
+    trace.findings = {{"safety", "crash", "crash.x", "it crashed", last.time, last.seq}};
+    const FailureFolder folder(::testing::TempDir() + "harm_before_death");
+    std::filesystem::create_directories(folder.path());
+    std::ofstream(folder.file(failure_files::trace)) << as_text(sim::to_binary(trace));
+    const std::optional<ShortExplanation> opening = explanation_in(folder).opening;
+    ASSERT_TRUE(opening);
+    EXPECT_PRED_FORMAT2(IsSubstring, "became leader", opening->losses.front());
+}
+
 TEST(Headline, IsTrueOfTheViolationAndNotOnlyOfItsCheck) {
     Finding finding;
     finding.id = "election_safety.elected_twice";
@@ -192,6 +209,26 @@ TEST(MissedAnswer, ALostRequestIsToldFromALostResponse) {
                         short_text(start + "drop request from c1 to n1\n" + write));
     EXPECT_PRED_FORMAT2(IsSubstring, "n1 responded to c1, but the response was lost.",
                         short_text(start + "drop reply from n1 to c1\n" + write));
+}
+
+TEST(MissedAnswer, ACrashIsNamedEvenIfTheServerRefusesTheRetry) {
+    const std::string text = short_text(
+        "nodes 3\nelect n1\nc1 put x 1 -> ok\nkill n1 after send #1 for 10ms\n"
+        "c1 put x 2 via n1 -> ok\n");
+    EXPECT_PRED_FORMAT2(IsSubstring, "as entry 3, and crashed at", text);
+}
+
+TEST(RepeatedOperation, IsTracedToACopyOrALostResponse) {
+    const auto text_with = [](const std::string& fault) {
+        return short_text("mutation no_dedup\nnodes 3\nelect n1\nc1 put x 1 -> ok\n" + fault +
+                          "\nc1 append x 2 -> ok\nwait 1s\n");
+    };
+    EXPECT_PRED_FORMAT2(IsSubstring,
+                        "a duplicate of one that c1 had sent, because of \"duplicate request #1 "
+                        "from c1 to n1 by 100ms\" (line 5).",
+                        text_with("duplicate request #1 from c1 to n1 by 100ms"));
+    EXPECT_PRED_FORMAT2(IsSubstring, "c1 had retried after a response of n1 was lost.",
+                        text_with("drop reply #1 from n1 to c1"));
 }
 
 TEST(MissedAnswer, ALateAnswerIsNoRefusalAndHasItsFault) {

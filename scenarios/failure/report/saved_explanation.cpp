@@ -36,7 +36,14 @@ SavedExplanation explanation_in(const FailureFolder& folder) {
     Result<Judgement> judged = judge(trace.value(), name, ExplainMode::with_explanation);
     if (!judged) return saved;
     saved.story = std::move(judged.value().explanation);
-    const std::vector<Finding> findings = findings_of(trace.value());
+    std::vector<Finding> findings = findings_of(trace.value());
+    // If the process died, the trace's header has only that. But an earlier harm, such as two
+    // leaders, has set the verdict.
+    const std::vector<Finding>& violations = judged.value().findings;
+    const bool has_harm = !violations.empty() && violations.front().verdict == Verdict::safety &&
+                          violations.front().gravity == raft::Gravity::harm;
+    if (has_harm && findings.size() == 1 && !raft::check_named(findings.front().name))
+        findings = violations;
     if (!findings.empty()) saved.opening = short_explanation(findings, trace.value(), saved.story);
     return saved;
 }
