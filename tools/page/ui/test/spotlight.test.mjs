@@ -313,6 +313,18 @@ test('without a message, the write behind a decision or before a crash is named'
   assert.doesNotMatch((await labelsOf(restart, (last) => last(1, 'timer_fired'))).events, /persisted|deciding/);
 });
 
+test('no write decides a follower’s commit, and no message what a server applies', async () => {
+  const steps = 'c1 put x 1 via n1 -> ok\nwait 200ms';
+  // Another Raft may report a commit only when a write ends.
+  const commitAfterWrite = (last, { trace: { events: { cause } } }) => {
+    cause[last(3, 'commit')] = cause[last(3, 'persisted')];
+    return last(3, 'commit');
+  };
+  assert.doesNotMatch((await labelsOf(steps, commitAfterWrite)).events, /deciding/);
+  assert.match((await labelsOf(steps, (last) => last(3, 'commit'))).events, /The deciding message/);
+  assert.doesNotMatch((await labelsOf(steps, (last) => last(3, 'apply'))).events, /deciding/);
+});
+
 test('the decisive label has the gist or the failure’s message, except on a phone', async () => {
   const trace = join(out, 'gist.trace');
   spawnSync(whitewater, ['run', join(out, 'missed_write.scenario'), '--trace', trace]);

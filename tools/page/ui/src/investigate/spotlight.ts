@@ -94,8 +94,7 @@ export class Spotlight {
   private inputBehind(seq: Seq): Seq {
     const { cause, node } = this.run.trace.events;
     if (!isServer(node[seq])) return 0;
-    const needsMessage =
-      this.run.kindName(seq) === 'commit' && this.run.role(node[seq], seq) !== 'leader';
+    const needsMessage = this.isFollowersCommit(seq);
     for (let event = seq; node[event] === node[seq]; event = cause[event]) {
       const kind = this.run.kindName(event);
       if (kind === 'deliver')
@@ -108,9 +107,14 @@ export class Spotlight {
   // Returns the write at whose completion a server acts, or the last one before it recovers, or 0.
   private writeBehind(seq: Seq): Seq {
     const { cause, node } = this.run.trace.events;
-    if (!isServer(node[seq])) return 0;
+    if (!isServer(node[seq]) || this.isFollowersCommit(seq)) return 0;
     const write = lastEvent(this.run, [node[seq], seq], 'persisted');
     return cause[write] === cause[seq] || this.run.kindName(seq) === 'recovered' ? write : 0;
+  }
+
+  private isFollowersCommit(seq: Seq): boolean {
+    const { run } = this;
+    return run.kindName(seq) === 'commit' && run.role(run.trace.events.node[seq], seq) !== 'leader';
   }
 }
 
