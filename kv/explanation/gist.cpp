@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/explanation/builder/parts.hpp"
 #include "kv/explanation/claims/phrases.hpp"
 #include "kv/explanation/diverged_state.hpp"
 #include "kv/observe/membership.hpp"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
 #include "scenarios/failure/diagram.hpp"
 #include "scenarios/failure/event_formatter.hpp"
