@@ -5,6 +5,7 @@
 
 #include "kv/observe/trace_words.hpp"
 #include "kv/trace_schema.hpp"
+#include "raft/consensus.hpp"
 #include "raft/guest/whitewater.h"
 #include "raft/safety/names.hpp"
 #include "scenarios/failure/event_formatter.hpp"

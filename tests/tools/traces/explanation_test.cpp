@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "kv/trace_schema.hpp"
+#include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/run.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/names.hpp"

@@ -8,6 +8,7 @@
 #include <filesystem>
 
 #include "scenarios/failure/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/files/saved_verdict.hpp"
 #include "tools/whitewater/campaign/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep.hpp"

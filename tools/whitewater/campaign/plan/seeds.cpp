@@ -5,6 +5,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

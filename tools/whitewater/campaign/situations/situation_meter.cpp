@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "kv/command.hpp"
 #include "raft/consensus.hpp"
 
 namespace whitewater::tools {

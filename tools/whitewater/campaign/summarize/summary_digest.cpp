@@ -7,6 +7,7 @@
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/report/course_lab.hpp"
 #include "scenarios/runner/judge/storm.hpp"
+#include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/campaign/summarize/later_failures.hpp"

@@ -8,6 +8,7 @@
 #include "scenarios/failure/report/course_lab.hpp"
 #include "tools/whitewater/project/reach/changed_code.hpp"
 #include "tools/whitewater/project/reach/counting_build.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {
