@@ -82,7 +82,7 @@ export function eventLabels(
 
 // Says how the message or the write behind the decisive event relates to it.
 function triggerHeading(run: Run, { decisive, input, server }: Spotlight): string {
-  // What a server applies follows from its log, whichever message has let it get there.
+  // The log determines what a server applies, so the last message is not the cause.
   if (server === 0 || run.kindName(decisive) === 'apply') return '';
   if (run.kindName(decisive) === 'recovered') return 'Its last completed write before the crash';
   return `The deciding ${input > 0 ? 'message' : 'write'}`;
