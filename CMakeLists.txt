@@ -4,7 +4,7 @@
 # that it uses, without our tests and warnings. It gets those whose libraries it has: the lower
 # layers need only fmt.
 cmake_minimum_required(VERSION 3.25)
-project(whitewater VERSION 0.6.0 LANGUAGES CXX)
+project(whitewater VERSION 0.7.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
