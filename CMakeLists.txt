@@ -67,7 +67,7 @@ whitewater_layer(trace FOLDER sim/trace
     $<BUILD_INTERFACE:${LIBDEFLATE}> $<INSTALL_INTERFACE:deflate>)
 target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
-whitewater_layer(scenarios FOLDER scenarios/runner
+whitewater_layer(scenarios FOLDER scenarios/runner scenarios/verdict
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 whitewater_layer(shrink FOLDER scenarios/search/shrink LINKS whitewater::scenarios)
 set(openings ${PROJECT_BINARY_DIR}/scenarios/search/swarm/opening_texts.cpp)

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

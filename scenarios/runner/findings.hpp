@@ -10,7 +10,7 @@
 #include "kv/linearizability/checker.hpp"
 #include "raft/consensus.hpp"
 #include "raft/safety/findings.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/trace.hpp"
 #include "sim/world.hpp"

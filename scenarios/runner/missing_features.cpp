@@ -11,7 +11,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -15,7 +15,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/checks/run_limits.hpp"
 #include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

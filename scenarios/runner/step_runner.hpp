@@ -22,7 +22,7 @@
 #include "scenarios/runner/selection.hpp"
 #include "scenarios/runner/step_inputs.hpp"
 #include "scenarios/runner/step_sequence.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

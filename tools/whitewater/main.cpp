@@ -16,7 +16,7 @@
 #include <system_error>
 
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -4,8 +4,8 @@
 #include <optional>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/verdict.hpp"
 #include "scenarios/search/swarm/opponent/script.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

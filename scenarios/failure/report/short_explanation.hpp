@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kv/explanation/explanation.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

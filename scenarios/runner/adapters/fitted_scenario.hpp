@@ -11,7 +11,7 @@
 #include "scenarios/language/print/labeler.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -14,7 +14,7 @@
 #include "scenarios/runner/checks/recovery_limit.hpp"
 #include "scenarios/runner/exemption.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

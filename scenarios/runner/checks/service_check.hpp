@@ -12,7 +12,7 @@
 #include "scenarios/language/setup.hpp"
 #include "scenarios/runner/checks/recovery_limit.hpp"
 #include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

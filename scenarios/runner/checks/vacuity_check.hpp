@@ -8,7 +8,7 @@
 #include "scenarios/runner/faults/chaos_run.hpp"
 #include "scenarios/runner/faults/counts.hpp"
 #include "scenarios/runner/step_inputs.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "kv/explanation/explanation.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

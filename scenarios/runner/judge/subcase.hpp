@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include "kv/linearizability/checker.hpp"
 #include "kv/observe/operation_tracker.hpp"
 #include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

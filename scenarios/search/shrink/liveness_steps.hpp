@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/runner/verdict.hpp"
 #include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

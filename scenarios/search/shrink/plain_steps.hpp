@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 
 namespace whitewater::scenarios {

@@ -38,7 +38,7 @@ add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
-  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp)
+  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/verdict/*.cpp)
 list(FILTER sources EXCLUDE REGEX
   "/(compat|raft/guest|runner/folder|linearizability/readers)/")
 list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")

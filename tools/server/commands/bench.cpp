@@ -2,7 +2,7 @@
 #include <unistd.h>
 
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "tools/server/commands/load.hpp"
 #include "tools/server/etcd/methods.hpp"
 #include "tools/server/spellings.hpp"

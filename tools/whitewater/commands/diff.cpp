@@ -1,7 +1,7 @@
 // whitewater diff: compares two traces.
 
 #include "tools/whitewater/recordings/traces/diff/diff.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"

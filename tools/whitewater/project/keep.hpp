@@ -4,7 +4,7 @@
 #include <string>
 
 #include "scenarios/failure/project/project.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {
 

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "scenarios/failure/report/upgrade_verdict.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {

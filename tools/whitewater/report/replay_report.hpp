@@ -6,7 +6,7 @@
 
 #include "kv/explanation/explanation.hpp"
 #include "scenarios/failure/report/short_explanation.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {
 

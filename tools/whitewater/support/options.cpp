@@ -10,7 +10,7 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/short_help.hpp"
 

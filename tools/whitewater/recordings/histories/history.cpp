@@ -10,7 +10,7 @@
 #include <system_error>
 
 #include "scenarios/runner/report.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/recordings/histories/clocks.hpp"
 #include "tools/whitewater/recordings/histories/initial_value.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kv/linearizability/readers/log.hpp"
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {
 

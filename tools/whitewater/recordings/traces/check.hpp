@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/trace.hpp"
 #include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"

@@ -1,5 +1,5 @@
 // Names and ranks verdicts.
-#include "scenarios/runner/verdict.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 #include <algorithm>
 
