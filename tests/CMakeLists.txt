@@ -65,6 +65,8 @@ whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
 set(check ${tests}/stored/4a4375fc/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/4a4375fc stored TIER ci COMMAND ${check})
 whitewater_script(stored/4a4375fc/cpp stored TIER ci COMMAND ${check} cpp_kit)
+whitewater_script(stored/6ec30d48 stored TIER ci
+  COMMAND ${tests}/stored/6ec30d48/check ${whitewater} ${PROJECT_SOURCE_DIR})
 foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
                 version_12 version_13 version_14)
   whitewater_script(stored/${version} stored

@@ -9,6 +9,7 @@
 # wording. The checks need `cc`, `jq`, and `python3`.
 set -uo pipefail
 export LC_ALL=C
+export WHITEWATER_TRUST_FOLDERS=1 # the stored folders name their own adapters
 
 prints=
 [[ ${*: -1} == --print ]] && prints=yes && set -- "${@:1:$#-1}"
