@@ -1,7 +1,7 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
 #include "tools/whitewater/campaign/explorer.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -1,12 +1,12 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
 #include "scenarios/failure/cause/failure_pattern.hpp"
 #include "tools/whitewater/campaign/classify/shrink_alone.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/library.hpp"

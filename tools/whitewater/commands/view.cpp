@@ -5,8 +5,8 @@
 
 #include "scenarios/failure/files.hpp"
 #include "sim/trace/binary.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/recordings/traces/explanation_text.hpp"
 #include "tools/whitewater/recordings/traces/judge.hpp"
 #include "tools/whitewater/recordings/traces/trace_of_folder.hpp"

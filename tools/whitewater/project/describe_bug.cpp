@@ -5,11 +5,11 @@
 
 #include "scenarios/failure/project/known_bug.hpp"
 #include "tools/whitewater/campaign/classify/shrink_alone.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/project/project_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"

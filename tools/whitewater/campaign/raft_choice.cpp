@@ -1,5 +1,5 @@
 // Lets the project's file supply the options that the command line leaves out.
-#include "tools/whitewater/project/project_raft.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
 
 #include <fmt/format.h>
 
