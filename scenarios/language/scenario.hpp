@@ -27,6 +27,7 @@ struct Source {
     std::vector<std::string> below;  // comments after the last line, as Layout::above
     bool is_random = false;          // the swarm wrote it
     bool is_of_failure = false;      // it was saved with a failure, and is read to repeat that
+    bool has_storm_limit = false;    // a storm ended its saved run, and ends a repetition, too
 
     friend bool operator==(const Source&, const Source&) { return true; }
 };

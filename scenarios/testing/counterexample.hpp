@@ -7,7 +7,6 @@
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/retry.hpp"
 #include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/storm.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
 #include "scenarios/testing/scenario_test.hpp"
 
@@ -17,8 +16,7 @@ namespace whitewater::testing {
 // makes a run vacuous, which a random scenario may be. A test's property must still hold in it.
 inline bool has_reached_its_end(const scenarios::RunResult& result) {
     return result.verdict == scenarios::Verdict::passed ||
-           (result.verdict == scenarios::Verdict::vacuous && !was_ended_by_known(result) &&
-            !was_ended_by_storm(result));
+           (result.verdict == scenarios::Verdict::vacuous && !was_ended_by_known(result));
 }
 
 // An executor that runs scenarios in the test's own process, and adds a finding if a run violates

@@ -5,7 +5,6 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/triage/same_failure.hpp"
-#include "scenarios/runner/judge/storm.hpp"
 
 namespace whitewater::scenarios {
 
@@ -13,8 +12,7 @@ namespace {
 
 // A worker that was killed for lack of memory leaves an internal error.
 bool is_limit_of_ours(const Finding& finding) {
-    return finding.verdict == Verdict::undecided || finding.verdict == Verdict::internal_error ||
-           finding.id == ended_by_storm;
+    return finding.verdict == Verdict::undecided || finding.verdict == Verdict::internal_error;
 }
 
 // Returns true if `run` ended in another failure before it could have had `finding`. Say the old

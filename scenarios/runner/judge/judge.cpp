@@ -11,7 +11,6 @@
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/storm.hpp"
 
 namespace whitewater::scenarios {
 
@@ -254,7 +253,7 @@ void ignore_known(RunResult& result, const std::set<std::string>& known) {
 bool is_inconclusive(const RunResult& result) {
     if (result.findings.empty()) return false;
     const std::string& id = result.findings.front().id;
-    return id == ended_by_known || id == ended_by_storm || id == inapplicable_step;
+    return id == ended_by_known || id == inapplicable_step;
 }
 
 bool was_ended_by_known(const RunResult& result) {

@@ -3,7 +3,8 @@
 // Say n2 loses the end of its log, and is elected. Its followers answer each append with an index
 // that it doesn't have, so it sends the append again. Each heartbeat starts one more such exchange,
 // and the run needs minutes to reach the time limit of its recovery. A search has other seeds to
-// try, so it ends such a run, which then proves nothing. A scenario file always runs to its end.
+// try, so it ends such a run as undecided. A scenario file runs to its end, unless it is in the
+// folder of a storm.
 #pragma once
 
 #include <algorithm>
@@ -13,7 +14,7 @@
 
 namespace whitewater::scenarios {
 
-// The ID of the finding that ends such a run, and of the exemption that counts it.
+// The ID of the finding that ends such a run.
 inline constexpr const char* ended_by_storm = "storm.ended_run";
 
 // No shorter run is a storm. A whole server, such as etcd, needs a few seconds for this many.

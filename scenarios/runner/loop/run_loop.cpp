@@ -205,18 +205,18 @@ bool RunLoop::has_reached_limit() {
 // Returns true if a random scenario has become a storm, and says so in the result.
 bool RunLoop::is_storm() {
     const std::uint64_t events = cluster_.world().recorder().last();
-    if (events < fewest_events_of_storm || !scenario_.source.is_random) [[likely]]
+    if (events < fewest_events_of_storm) [[likely]]
         return false;
+    if (!scenario_.source.is_random && !scenario_.source.has_storm_limit) return false;
     if (was_ended_by_storm(result_)) return true;
     const Time now = cluster_.world().now();
     const auto heartbeats = static_cast<std::uint64_t>(now.us / scenario_.setup.raft.heartbeat.us);
     const std::uint64_t operations = cluster_.operations().history().size();
     if (events < events_of_storm(scenario_.setup.machines(), heartbeats + operations)) return false;
-    const std::string reason =
-        fmt::format("it had {} events by {}, far more than its heartbeats and its clients explain",
-                    events, to_text(now));
-    add(Verdict::vacuous, ended_by_storm, "the run was cut short, because " + reason);
-    result_.exemptions.push_back({ended_by_storm, "the rest of the run", reason});
+    add(Verdict::undecided, ended_by_storm,
+        fmt::format("the run was cut short, because it had {} events by {}, far more than its "
+                    "heartbeats and its clients explain",
+                    events, to_text(now)));
     return true;
 }
 
