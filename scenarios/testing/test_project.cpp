@@ -153,6 +153,7 @@ std::string TestProject::retry_kept() {
         for (const KeptExample& example : kept.examples) {
             if (kept.entry) continue;  // it is listed as known, so it may still fail
             const scenarios::RetryResult& trial = retry_result_of(example);
+            if (const auto doubt = doubt_about(example, trial)) text += doubt->sentence + "\n";
             for (const scenarios::JudgedRun& run : trial.runs)
                 for (scenarios::FailedRun failed : run.failures) {
                     // A retry is no random run, so it must not count toward a cause's frequency.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 
+#include "scenarios/runner/adapters/options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 #include "sim/base/lines.hpp"
 
@@ -97,6 +98,15 @@ Ingredients ingredients_of(const Setup& setup, const GuestRaft* guest) {
         ingredients.insert(name_of_switch(option.name, value, default_value));
     }
     return ingredients;
+}
+
+std::string mistake_in_option(std::string_view ingredient, const raft::guest::Adapter* adapter) {
+    if (!ingredient.starts_with(chosen_prefix)) return {};
+    ingredient.remove_prefix(chosen_prefix.size());
+    const std::string name(ingredient.substr(0, ingredient.find(' ')));
+    if (name == "pre-vote" || name == "check-quorum") return {};  // settings of every Raft
+    ingredient.remove_prefix(std::min(name.size() + 1, ingredient.size()));
+    return option_mistake(adapter, name, std::string(ingredient));
 }
 
 Ingredients ingredients_of(const Finding& first) {

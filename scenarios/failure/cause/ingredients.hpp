@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/guest/adapter.hpp"
 #include "scenarios/runner/run.hpp"
 
 namespace whitewater::scenarios {
@@ -46,5 +47,9 @@ std::string ingredient_words(std::string_view name);
 // Returns phrases for the ingredients that tell a reader most: options, operations, and features,
 // and then circumstances until there are three phrases.
 std::vector<std::string> main_ingredient_phrases(const Ingredients& ingredients);
+
+// Returns what is wrong with an ingredient "option NAME VALUE" for this Raft, or an empty string.
+// `adapter` is null for ours.
+std::string mistake_in_option(std::string_view ingredient, const raft::guest::Adapter* adapter);
 
 }  // namespace whitewater::scenarios

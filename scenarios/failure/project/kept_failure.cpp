@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/known_bug.hpp"
 #include "scenarios/failure/saved_json.hpp"
@@ -44,6 +45,10 @@ std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& e
         example.raft = json.value("raft", "");
         example.saved_by = json.value("version", "");
         example.symptom = json.value("symptom", "");
+        for (const std::string& id :
+             ids_that_hide(example.symptom, options.value("behind", std::set<std::string>())))
+            example.options.known.erase(id);
+        example.has_storm_limit = json.value("storm_limit", false);
         example.defaults = json.value("raft_defaults", OptionValues());
         example.upgrade_from = json.value("raft_source", Json::object()).value("upgrade_from", "");
     });
@@ -85,6 +90,7 @@ std::vector<Diagnostic> read_cause(const FailureFolder& folder, KeptExample& exa
                  ""}};
     if (described.rate.total == 0 && example.cause) described.rate = example.cause->rate;
     example.cause = described;
+    example.written_needs = bug.value().written_needs;
     return {};
 }
 
@@ -124,6 +130,17 @@ std::vector<Diagnostic> read_examples(KeptFailure& kept, const Project& project)
     return {};
 }
 
+// Returns what is wrong with an option that the example's bug.txt needs, or an empty string. No run
+// could meet such a need, so the failure would seem to be gone.
+std::string mistake_in_needs(const KeptExample& example, const raft::guest::Adapter* adapter) {
+    if (!example.written_needs) return {};
+    for (const std::string& need : example.cause->needs)
+        for (const std::string& ingredient : alternatives_in(need))
+            if (auto mistake = mistake_in_option(ingredient, adapter); !mistake.empty())
+                return mistake;
+    return {};
+}
+
 }  // namespace
 
 // Reads the folder of a saved failure, so that a test can try it again: its finding, its scenarios
@@ -150,6 +167,7 @@ Result<KeptExample> read_example(const std::string& folder) {
         form.value().setup.must.reset();
         // A fault that this Raft can't meet may then do nothing, instead of preventing the run.
         form.value().source.is_of_failure = true;
+        form.value().source.has_storm_limit = example.has_storm_limit;
         example.forms.push_back(std::move(form.value()));
     }
     // A search with two versions may find a bug that needs only one. Its shrunk run has lost the
@@ -224,6 +242,8 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
             if (!example.upgrade_from.empty() && !is_mixed) continue;
             for (const Scenario& form : example.forms)
                 if (auto errors = mistakes_of(form); !errors.empty()) return errors;
+            if (const std::string mistake = mistake_in_needs(example, adapter); !mistake.empty())
+                return {example.written_needs.mistake(mistake)};
         }
     return {};
 }

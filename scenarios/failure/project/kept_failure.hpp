@@ -28,7 +28,9 @@ struct KeptExample {
     std::string upgrade_from{};           // the old version, if one of its scenarios has upgrades
     std::string saved_by{};               // the version of Whitewater that has found it
     std::optional<FailureCause>
-        found_cause{};  // that of the search, whatever `known_bug_file` says
+        found_cause{};             // that of the search, whatever `known_bug_file` says
+    ProjectValue written_needs{};  // as in KnownBug
+    bool has_storm_limit = false;  // as in Source
 
     // Adds the `known`, `strict`, and `fail_on` with which the example failed to `today`, which is
     // a RunOptions or a SavedOptions.

@@ -9,7 +9,6 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/failure/project/project.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
@@ -51,11 +50,13 @@ class BugParser {
                 ""};
         const std::string& issue = fields_["Issue"].value;
         const std::string& title = fields_["Bug"].value;
+        const Field& needs = fields_["Needs"];
         const KnownBug bug{file_,
                            title.empty() ? file_ : title,
                            issue.starts_with("https://") ? issue : file_,
-                           {ids_in(fields_["IDs"]), needs_in(fields_["Needs"]),
-                            rate_in(fields_["Rate"]), ids_in(fields_["Later"])}};
+                           {ids_in(fields_["IDs"]), needs_in(needs), rate_in(fields_["Rate"]),
+                            ids_in(fields_["Later"])},
+                           {needs.value, {file_, needs.line}, std::string(needs.source)}};
         if (first_error_) return *first_error_;
         return bug;
     }

@@ -14,6 +14,7 @@
 #include <string_view>
 
 #include "scenarios/failure/cause/cause.hpp"
+#include "scenarios/failure/project/project.hpp"
 
 namespace whitewater::scenarios {
 
@@ -22,6 +23,10 @@ struct KnownBug {
     std::string title{};
     std::string link{};  // the address of its issue, or else `name`
     FailureCause cause{};
+    ProjectValue written_needs{};  // the line of the needs, which only the Raft can check
+
+    // Returns true if the bug comes with Whitewater, so that the user hasn't accepted it.
+    bool is_bundled() const { return name.starts_with('@'); }
 };
 
 // The file in the folder of a kept failure.

@@ -71,7 +71,10 @@ class Retrier {
         std::set<std::string> ids;
         for (const Finding& finding : result.findings)
             if (is_relevant(finding)) ids.insert(finding.id);
-        if (ids.empty() && !hides_kept_failure(result)) outcome_.has_passed = true;
+        if (ids.empty() && !was_ended_by_known(result) && !excuses_kept_failure(result))
+            outcome_.has_passed = true;
+        if (!is_cut_short(result) && (ids.empty() || breaks_only_rules(result)))
+            outcome_.is_conclusive = true;
         const bool may_be_kept_failure =
             std::any_of(result.findings.begin(), result.findings.end(),
                         [this](const auto& finding) { return resembles(finding); });
@@ -129,13 +132,21 @@ class Retrier {
         outcome_.cause = cause;
     }
 
-    // Returns true if --known has ended the run or suppressed the saved failure's finding, so that
-    // the run can't show whether that failure is fixed.
-    bool hides_kept_failure(const RunResult& result) const {
-        return was_ended_by_known(result) ||
-               std::any_of(
-                   result.excused.begin(), result.excused.end(),
-                   [this](const auto& excused) { return is_kept_failure(excused.finding); });
+    bool excuses_kept_failure(const RunResult& result) const {
+        return std::any_of(
+            result.excused.begin(), result.excused.end(),
+            [this](const auto& excused) { return is_kept_failure(excused.finding); });
+    }
+
+    // Returns true if another known finding has ended the run.
+    bool is_cut_short(const RunResult& result) const {
+        return was_ended_by_known(result) && !excuses_kept_failure(result);
+    }
+
+    // A broken rule doesn't end a run.
+    static bool breaks_only_rules(const RunResult& result) {
+        return std::all_of(result.findings.begin(), result.findings.end(),
+                           [](const Finding& finding) { return is_broken_rule(finding.id); });
     }
 
     const KeptExample& example_;
@@ -174,6 +185,18 @@ JudgedRun RetryRunner::judge(const Scenario& scenario, const RunResult& result) 
 
 RetryResult try_again(const KeptExample& example, const RetryRunner& runner) {
     return Retrier(example, runner).run();
+}
+
+Finding undecided_regression(const std::string& folder, const std::string& reason) {
+    return make_finding(Verdict::undecided, "kept.undecided",
+                        fmt::format("can't tell whether {} is still fixed, because {}; keep a new "
+                                    "example in its place, or remove it",
+                                    folder, reason));
+}
+
+std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult& rerun) {
+    if (rerun.cause || rerun.is_conclusive) return std::nullopt;
+    return undecided_regression(example.folder, "another failure ends each of its runs");
 }
 
 Exemption exemption_for(const Finding& finding, const KeptFailure& known) {

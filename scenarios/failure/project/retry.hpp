@@ -38,11 +38,18 @@ struct RetryResult {
     std::optional<FailureCause> cause{};  // nullopt: no run has failed as the example did
     Finding finding{};                    // the finding of the run that failed as the example did
     bool has_passed = false;  // some run passed; if none did, another failure may hide the kept one
+    // Some run got to its end, or the user's --known covers the kept failure itself.
+    bool is_conclusive = false;
 };
 
 // Runs the example's scenarios, and then the shortest with other seeds, until one fails as the
 // example did. The other seeds matter because a change of the code may only have moved the failure.
 RetryResult try_again(const KeptExample& example, const RetryRunner& runner);
+
+// Returns the finding for a regression test that has neither failed nor shown that the bug is gone.
+Finding undecided_regression(const std::string& folder, const std::string& reason);
+// Returns that finding if no rerun of the example got far enough.
+std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult& rerun);
 
 // Returns the note that replaces a finding which has the same cause as a known failure.
 Exemption exemption_for(const Finding& finding, const KeptFailure& known);

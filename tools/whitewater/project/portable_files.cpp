@@ -86,9 +86,9 @@ Result<PortableFiles> portable_files(const std::string& from, const scenarios::P
                              scenarios::known_bug_file})
         if (folder.has(name)) files[name] = without_paths_in_comments(folder.text_of(name));
     const auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
-        Json verdict =
-            with_only_fields(json, {"format", "version", "raft", "seed", "options", "raft_flags",
-                                    "raft_options", "raft_defaults", "symptom", "exit_path"});
+        Json verdict = with_only_fields(
+            json, {"format", "version", "raft", "seed", "options", "raft_flags", "raft_options",
+                   "raft_defaults", "symptom", "exit_path", "storm_limit"});
         // Keep only the first finding, which is the failure that the folder is about.
         verdict["findings"].push_back(with_only_fields(
             json.at("findings").at(0),
