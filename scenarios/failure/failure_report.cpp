@@ -278,11 +278,17 @@ class ReportText {
             return "With the folder of this report, run the test that found it:\n\n" + run_command;
         // A broken rule's report may describe the run with its harm, whose files are in harm/.
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
-        std::string replay_commands = fmt::format("whitewater replay {} --explain\n", folder);
-        if (!run_.calls.empty())
-            replay_commands += fmt::format("whitewater replay {} --debug\n", folder);
+        // The paths of the Raft start where the search ran.
+        const bool needs_paths = context_.has_paths && !context_.replay_option.empty();
+        const std::string from_search = context_.rule_id.empty() ? "FOLDER" : "FOLDER/" + folder;
+        const std::string replay =
+            "whitewater replay " + (needs_paths ? from_search : folder) + context_.replay_option;
+        std::string replay_commands = replay + " --explain\n";
+        if (!run_.calls.empty()) replay_commands += replay + " --debug\n";
         std::string in_folder =
-            fmt::format("From this report's folder, print every step{}:\n\n{}",
+            fmt::format("{}, print every step{}:\n\n{}",
+                        needs_paths ? "Where the search ran, with this report's folder as FOLDER"
+                                    : "From this report's folder",
                         run_.calls.empty() ? ""
                                            : fmt::format(", or break at the call marked in `{}/{}`",
                                                          folder, failure_files::calls),

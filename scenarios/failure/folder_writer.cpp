@@ -12,6 +12,7 @@
 #include "scenarios/failure/saved_json.hpp"
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/step_queries.hpp"
+#include "scenarios/runner/judge/storm.hpp"
 #include "scenarios/runner/judge/trace_judgement.hpp"
 #include "scenarios/runner/report.hpp"
 #include "scenarios/search/shrink/shrunk_text.hpp"
@@ -34,7 +35,7 @@ std::string command_without_comment(const FailureOrigin& origin, const std::stri
     if (origin.needs_test) return origin.test_command;
     std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
                                       option_words(origin.options));
-    if (origin.source.is_empty()) return command;
+    if (origin.source.is_empty()) return command + origin.replay_option;
     command += " " + raft_words(origin.source);
     for (const std::string& flag : origin.raft_flags) command += " " + flag;
     return command;
@@ -72,6 +73,7 @@ Json verdict_json(const Scenario& scenario, const RunResult& result, const Failu
     json["format"] = folder_format_version;
     json["options"] = json_of(origin.options);
     if (!origin.behind.empty()) json["options"]["behind"] = origin.behind;
+    if (was_ended_by_storm(result) || scenario.source.has_storm_limit) json["storm_limit"] = true;
     if (!origin.raft_flags.empty()) json["raft_flags"] = origin.raft_flags;
     if (!origin.source.is_empty()) json["raft_source"] = source_json(origin.source, folder);
     if (!origin.test_command.empty()) json["test_command"] = origin.test_command;
@@ -165,6 +167,7 @@ bool FolderWriter::add_report(const FailureFolder& folder, const Scenario& scena
     const std::string text = with_found_with(print(scenario), failure_origin_.raft);
     // Parse the saved text again, so that line numbers in the report refer to that file.
     RecordedRun run{parse(text, folder.file(failure_files::scenario)).value(), result};
+    run.scenario.source.has_storm_limit = was_ended_by_storm(result);
     ReportContext context{failure_files::scenario, text};
     context.is_shrunk = false;
     if (!write_run_files(folder, run, failure_files::trace) ||
@@ -326,6 +329,7 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
     // A name such as @etcd is no path, and works in any directory.
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
+    context.replay_option = failure_origin_.replay_option;
     context.is_for_student = failure_origin_.is_course_lab;
     // The report then tells the user to run the test with the folder.
     if (failure_origin_.needs_test) context.scenario_file.clear();

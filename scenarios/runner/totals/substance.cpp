@@ -53,6 +53,19 @@ std::string listed(std::string_view title, const std::vector<std::string_view>& 
 
 }  // namespace
 
+// A change makes each leader crash at its first snapshot, with the ID of a known bug. One run in
+// fifty takes no snapshot, and passes. That proves as little as a search in which none does.
+std::optional<Finding> judge_share_of_passes(const Tally& search) {
+    constexpr std::uint64_t fewest_runs = 20;
+    constexpr std::uint64_t most_runs_per_pass = 10;
+    if (search.failed > 0 || search.runs < fewest_runs) return std::nullopt;
+    if (search.passed * most_runs_per_pass >= search.runs) return std::nullopt;
+    return make_finding(Verdict::vacuous, "campaign.few_passed",
+                        fmt::format("only {} of {} runs passed; the others were vacuous, not "
+                                    "applicable, or cut short by an excused failure",
+                                    search.passed, search.runs));
+}
+
 RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) {
     RunResult search;
     std::vector<Finding> findings = reasons_for_vacuity(tally);

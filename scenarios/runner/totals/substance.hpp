@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -18,6 +19,10 @@ inline constexpr std::uint64_t min_evidence_weight = 10;
 // finding ended all of them, nothing was answered, or a feature never worked. If a run has failed,
 // that is the greater problem, and there is none.
 RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known);
+
+// Returns a finding if fewer than a tenth of one scenario's runs in a search have passed, although
+// none has failed.
+std::optional<Finding> judge_share_of_passes(const Tally& search);
 
 // Returns a line such as "checked 27 of 29", with the other checks and with the features that never
 // worked but can't be judged. Returns an empty string if no run says what it has checked.

@@ -1,10 +1,19 @@
-// Lets the project's file supply the options that the command line leaves out.
+// Lets the project's file supply the Raft and the options that the command line leaves out.
 #include "tools/whitewater/campaign/raft_choice.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <filesystem>
+
+#include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/kept_failure.hpp"
+#include "sim/trace/binary.hpp"
+#include "sim/trace/file.hpp"
 #include "tools/whitewater/adapters/libraries/builder.hpp"
+#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 
@@ -27,7 +36,103 @@ Diagnostic in_file(const Project& project, const Diagnostic& error) {
     return *origin && error.place.line == 0 ? origin->mistake(error.message) : error;
 }
 
+// Opens the Raft that the command line names. Returns null if it names none. A program starts in
+// `directory`.
+Result<std::shared_ptr<Guest>> named_guest(const Parsed& parsed, Guest::Terms terms,
+                                           const std::string& directory) {
+    if (const std::string name = text_of(parsed, "raft"); names_library(name))
+        return Guest::build(name, build_request_of(parsed), terms);
+    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
+    if (parsed.has("raft")) return Guest::open(text_of(parsed, "raft"), terms);
+    if (parsed.has("raft-command"))
+        return Guest::start(text_of(parsed, "raft-command"), terms, directory);
+    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
+    return std::shared_ptr<Guest>();
+}
+
+std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
+                                        const std::string& directory = ".") {
+    Result<std::shared_ptr<Guest>> guest = named_guest(parsed, options.terms, directory);
+    if (!guest) return guest.errors();
+    options.guest = std::move(guest.value());
+    return {};
+}
+
+// Returns true if the command line spells out the very Raft that the project builds, as the printed
+// commands do. Without a build, they would test what the last one has left.
+bool spells_out_raft_of(const Project& project, const Parsed& parsed) {
+    const auto is_same = [](const std::string& first, const std::string& second) {
+        std::error_code ignored;
+        return first == second || std::filesystem::equivalent(first, second, ignored);
+    };
+    const scenarios::RaftSource built = raft_of(project);
+    return is_same(built.file, text_of(parsed, "raft")) &&
+           is_same(built.checkout, text_of(parsed, "raft-source")) &&
+           built.command == text_of(parsed, "raft-command");
+}
+
+bool plants_bug(const Parsed& parsed) {
+    if (!parsed.has("set")) return false;
+    const auto& settings = parsed.options["set"].as<std::vector<std::string>>();
+    return std::any_of(settings.begin(), settings.end(),
+                       [](const std::string& setting) { return setting.starts_with("mutation"); });
+}
+
+// Returns true if the command repeats a failure or continues a search. The project's options may
+// have changed since, and then a failure would seem to be gone.
+bool names_saved_run(const Parsed& parsed) {
+    if (parsed.files.empty()) return parsed.has("resume") && !parsed.has("swarm");
+    const std::string& file = parsed.files.front();
+    if (parsed.files.size() > 1) return false;
+    if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
+        return scenarios::FailureFolder(file).is_complete();
+    const Result<Bytes> bytes = read_input(file);
+    return bytes && is_trace(bytes.value());
+}
+
+// Returns the mistakes if an output would replace the project's file or its Raft.
+std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const Parsed& parsed) {
+    const std::vector<std::string> inputs{project.file, raft_of(project).file};
+    for (const OutputFile& output :
+         outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
+        if (auto errors = output_errors(inputs, {output}, Dash::is_standard_output);
+            !errors.empty())
+            return errors;
+    return {};
+}
+
 }  // namespace
+
+void add_project_options(boost::program_options::options_description& options) {
+    options.add_options()("project",
+                          "test the project's Raft, which is the default inside a project, even "
+                          "for a failure of another Raft")("no-project", "ignore whitewater.toml");
+}
+
+void prefer_project(Parsed& parsed) {
+    if (names_raft(parsed) && !parsed.has("no-project") && scenarios::find_project())
+        parsed.options.try_emplace("project");
+}
+
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options) {
+    const bool insists = parsed.has("project");
+    if (insists && parsed.has("no-project"))
+        return {about("--project", "cannot be combined with --no-project")};
+    if (!insists && (parsed.has("no-project") || names_raft(parsed) || !scenarios::find_project()))
+        return read_simulation_options(parsed, options);
+    const Result<Project> found = project_here();
+    if (!found) return found.errors();
+    const Project& project = found.value();
+    if (!insists && plants_bug(parsed) && !raft_of(project).is_empty())
+        return read_simulation_options(parsed, options);
+    if (auto errors = errors_in_outputs_beside(project, parsed); !errors.empty()) return errors;
+    options.project = std::make_shared<const Project>(project);
+    if (names_saved_run(parsed)) return read_simulation_options(parsed, options);
+    // The project's `set` is meant for random scenarios. It comes first, so the command line wins.
+    for (const ProjectValue& setting : project.settings)
+        if (parsed.files.empty()) options.add_settings({setting.text});
+    return read_options_over_project(project, parsed, options);
+}
 
 std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,
                                                   SimulationOptions& options) {
@@ -44,18 +149,22 @@ bool uses_raft_of_project(const Parsed& parsed) {
     return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
-// Runs the project's `build`, and opens its Raft, as if the command line named it. --raft and
-// --raft-command replace the project's Raft, and skip the build. --raft-source and --raft-version
+std::optional<Diagnostic> build_project(const Project& project) {
+    if (!project.build) return std::nullopt;
+    print_err_lines(project.build.text + "\n");
+    const BuildOutcome build = run_build(project.build.text, project.path_of("."));
+    if (build) return std::nullopt;
+    return project.build.mistake("this command failed" + build.places_text());
+}
+
+// Runs the project's `build`, and opens its Raft, as if the command line named it. Another Raft on
+// the command line replaces the project's, and skips the build. --raft-source and --raft-version
 // replace only the library's version. If the file has chosen all of it, an error names its line.
 std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
                                      SimulationOptions& options) {
+    if (!names_raft(parsed) || spells_out_raft_of(project, parsed))
+        if (const auto error = build_project(project)) return {*error};
     if (names_raft(parsed)) return open_named_raft(parsed, options);
-    const std::string folder = project.path_of(".");
-    if (project.build) {
-        print_err_lines(project.build.text + "\n");
-        if (const BuildOutcome build = run_build(project.build.text, folder); !build)
-            return {project.build.mistake("this command failed" + build.places_text())};
-    }
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
     // `parsed` is a copy, so the caller can still tell what the user has typed.
@@ -65,47 +174,71 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
         supply_option(parsed, "raft-source", source.checkout);
         supply_option(parsed, "raft-version", source.version);
     }
-    std::vector<Diagnostic> errors = open_named_raft(parsed, options, folder);
+    std::vector<Diagnostic> errors = open_named_raft(parsed, options, project.path_of("."));
     if (errors.empty() || !is_chosen_by_file) return errors;
     return {in_file(project, errors[0])};
 }
 
-void add_project_option(boost::program_options::options_description& options) {
-    options.add_options()("project",
-                          "build and test the project's Raft, with the options in whitewater.toml");
+std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
+    if (std::exchange(options.has_opened_raft, true)) return {};
+    if (options.project != nullptr) {
+        const std::vector<Diagnostic> errors = open_raft_of(*options.project, parsed, options);
+        if (!errors.empty()) return errors;
+        return mistakes_in(*options.project, /*kept=*/{}, run_options(options).guest);
+    }
+    if (names_raft(parsed) && !parsed.has("no-project"))
+        if (const Result<Project> project = project_here())
+            return open_raft_of(project.value(), parsed, options);
+    return open_named_raft(parsed, options);
 }
 
-void add_no_project_option(boost::program_options::options_description& options) {
-    options.add_options()("no-project", "ignore whitewater.toml and run Whitewater's own Raft");
+std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios) {
+    if (const auto errors = open_chosen_raft(parsed, options); !errors.empty())
+        return report_errors(errors);
+    if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
+    options.is_raft_of_project = options.project != nullptr && uses_raft_of_project(parsed);
+    note_chosen_raft(parsed, options);
+    // A pass must not be mistaken for one of the project's Raft, or the other way around.
+    if (const Result<Project> project = project_here();
+        project && !raft_of(project.value()).is_empty()) {
+        const Guest* guest = options.guest.get();
+        options.ending = "; tested " + (guest ? guest->title() : "Whitewater's own Raft");
+        if (guest == nullptr || !is_raft_of(project.value(), guest->source()))
+            options.ending += ", NOT the project's";
+    }
+    return fit_to_raft(options, scenarios);
 }
 
-void prefer_project(Parsed& parsed) {
-    if (!parsed.has("no-project") && scenarios::find_project())
-        parsed.options.try_emplace("project");
-}
-
-// Reads the options of a simulation. With --project, whitewater.toml supplies those that the
-// command line leaves out, and its Raft is built and opened. An output file that would replace the
-// project's file or its Raft is refused first.
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options) {
-    if (!parsed.has("project")) return read_simulation_options(parsed, options);
+// `replay FOLDER` runs a folder's Raft only if that is bundled or the project's, and inside a
+// project, it needs to be told about any other.
+void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     const Result<Project> project = project_here();
-    if (!project) return project.errors();
-    const std::vector<std::string> inputs{project.value().file, raft_of(project.value()).file};
-    for (const OutputFile& output :
-         outputs_given(parsed, {"output", "html", "trace", "junit", "markdown"}))
-        if (auto errors = output_errors(inputs, {output}, Dash::is_standard_output);
-            !errors.empty())
-            return errors;
-    // The project's settings come first, so that those of the command line win.
-    for (const ProjectValue& setting : project.value().settings)
-        if (parsed.files.empty()) options.add_settings({setting.text});
-    if (auto errors = read_options_over_project(project.value(), parsed, options); !errors.empty())
-        return errors;
-    if (auto errors = open_raft_of(project.value(), parsed, options); !errors.empty())
-        return errors;
-    options.is_raft_of_project = uses_raft_of_project(parsed);
-    return mistakes_in(project.value(), /*kept=*/{}, run_options(options).guest);
+    const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
+    if (options.guest == nullptr) {
+        if (project && !is_by_project) options.replay_option = " --no-project";
+        return;
+    }
+    const scenarios::RaftSource& source = options.guest->source();
+    std::error_code ignored;
+    const std::string old_files =
+        std::filesystem::exists(source.upgrade_from, ignored) ? upgrade_words(source) : "";
+    if (is_by_project || (!project && is_bundled_release(source)))
+        options.replay_option = old_files;
+    else if (project && is_raft_of(project.value(), source))
+        options.replay_option = " --project" + old_files;  // `cargo test` has named a copy
+    else
+        options.replay_option = " " + raft_words(source);
+}
+
+// names_library() rules out a shared object whose file name only begins with '@'.
+bool is_bundled_release(const scenarios::RaftSource& raft) {
+    return raft.file.starts_with('@') && raft.checkout.empty() && names_library(raft.file);
+}
+
+bool is_trace(const Bytes& bytes) {
+    return sim::is_binary_trace(bytes) || sim::is_text_trace(bytes) ||
+           as_text(bytes).starts_with(R"({"format":)");
 }
 
 }  // namespace whitewater::tools

@@ -1,12 +1,27 @@
-// Gives a command the Raft and the options that the project's file names.
+// Decides which Raft a command tests, and builds and opens it. The first line that applies wins:
+//
+//     --raft or --raft-command           that Raft
+//     --no-project, or a planted bug     that of the failure's folder, or else our own
+//     inside a project                   the project's Raft, after its build
+//     outside                            that of the failure's folder, or else our own
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "tools/whitewater/campaign/simulation_options.hpp"
 
 namespace whitewater::tools {
 
+// Adds --project and --no-project.
+void add_project_options(boost::program_options::options_description& options);
+// Lets whitewater.toml supply options even if the command line names the Raft, as it does for
+// `test`. Otherwise, a seed that `test` has printed would draw another scenario.
+void prefer_project(Parsed& parsed);
+
+// Works like read_simulation_options(). If the command tests the project's Raft, this also sets
+// `options.project`, and reads the options of whitewater.toml, unless a saved run brings its own.
+std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options);
 // Reads the options of a simulation from the file, and then from the command line, which wins.
 std::vector<Diagnostic> read_options_over_project(const scenarios::Project& project, Parsed parsed,
                                                   SimulationOptions& options);
@@ -14,20 +29,24 @@ std::vector<Diagnostic> read_options_over_project(const scenarios::Project& proj
 // Returns true unless the command line names another Raft, version, or checkout than the file.
 bool uses_raft_of_project(const Parsed& parsed);
 
+// Runs the project's `build`, if it has one.
+std::optional<Diagnostic> build_project(const scenarios::Project& project);
 // Builds and opens the file's Raft, or opens the one that the command line names.
 std::vector<Diagnostic> open_raft_of(const scenarios::Project& project, Parsed parsed,
                                      SimulationOptions& options);
+// Builds and opens the Raft to test, unless the options have it.
+std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed, SimulationOptions& options);
+// Also adds the old version, and leaves out the scenarios that the Raft can't run. Returns the exit
+// code if that fails.
+std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
+                               std::vector<scenarios::Scenario>& scenarios);
 
-void add_project_option(boost::program_options::options_description& options);
+// Notes in `options` how a printed command selects the Raft that they have.
+void note_chosen_raft(const Parsed& parsed, SimulationOptions& options);
 
-// Adds --no-project, for the commands that use the project by default.
-void add_no_project_option(boost::program_options::options_description& options);
-// Adds --project if there is a project, and the command line lacks --no-project.
-void prefer_project(Parsed& parsed);
-
-// Works like read_simulation_options(). With --project, it also reads the options of
-// whitewater.toml, and builds and opens its Raft. If the command line names no scenario, the
-// project's `set` applies, too, because that is meant for random scenarios.
-std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, SimulationOptions& options);
+// Returns true if the Raft is a release of a bundled library. Anybody's folder may name one.
+bool is_bundled_release(const scenarios::RaftSource& raft);
+// Returns true if the bytes are a trace, and no scenario.
+bool is_trace(const Bytes& bytes);
 
 }  // namespace whitewater::tools

@@ -15,7 +15,6 @@
 #include "scenarios/runner/totals/tally.hpp"
 #include "tools/whitewater/adapters/libraries/build_jobs.hpp"
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
@@ -73,25 +72,6 @@ std::string main_class_or_command(const std::string& command) {
     return is_class ? last : command;
 }
 
-// Makes the summary's last line say which Raft was tested, if the working directory is in a
-// project. A user who forgets --project tests Whitewater's own Raft, and sees it pass.
-void say_which_raft(const Parsed& parsed, SimulationOptions& options) {
-    const Result<scenarios::Project> project = project_here();
-    if (!project || raft_of(project.value()).is_empty()) return;
-    const Guest* guest = options.guest.get();
-    const std::string title = guest == nullptr ? "Whitewater's own Raft" : guest->title();
-    options.ending = "; tested " + title;
-    // Warn unless the user clearly chose this Raft. In a fork of etcd, `--raft @etcd` tests the
-    // release, although the user probably means the fork. With --raft-version, the release is
-    // meant.
-    if (options.is_raft_of_project || parsed.has("raft-version") ||
-        (guest != nullptr && is_raft_of(project.value(), guest->source())))
-        return;
-    options.ending += ", NOT the project's";
-    print_err("note: this tests {}, but {} names another Raft; for that, {}add --project\n", title,
-              project.value().file, names_raft(parsed) ? "leave out the Raft and " : "");
-}
-
 // Removes the scenarios that need threads or files, and returns an exemption for each.
 std::vector<scenarios::Exemption> keep_runnable_by_our_raft(
     std::vector<scenarios::Scenario>& files) {
@@ -120,19 +100,6 @@ void read_counts(const Parsed& parsed, SimulationOptions& options,
         options.max_events = count_of(parsed, "max-events", errors);
         if (options.max_events == 0) errors.push_back(about("--max-events", "must be at least 1"));
     }
-}
-
-// Opens the Raft that the command line names. Returns null if it names none.
-Result<std::shared_ptr<Guest>> guest_of(const Parsed& parsed, Guest::Terms terms,
-                                        const std::string& directory) {
-    if (const std::string name = text_of(parsed, "raft"); names_library(name))
-        return Guest::build(name, build_request_of(parsed), terms);
-    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (parsed.has("raft")) return Guest::open(text_of(parsed, "raft"), terms);
-    if (parsed.has("raft-command"))
-        return Guest::start(text_of(parsed, "raft-command"), terms, directory);
-    if (terms.saves_first) return about("--saves-first", "needs --raft or --raft-command");
-    return std::shared_ptr<Guest>();
 }
 
 }  // namespace
@@ -261,24 +228,6 @@ std::optional<Diagnostic> option_without_library(const Parsed& parsed) {
     return std::nullopt;
 }
 
-std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
-                                        const std::string& directory) {
-    if (options.guest != nullptr) return {};
-    Result<std::shared_ptr<Guest>> guest = guest_of(parsed, options.terms, directory);
-    if (!guest) return guest.errors();
-    options.guest = std::move(guest.value());
-    return {};
-}
-
-std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
-                               std::vector<scenarios::Scenario>& scenarios) {
-    if (const auto errors = open_named_raft(parsed, options); !errors.empty())
-        return report_errors(errors);
-    if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
-    say_which_raft(parsed, options);
-    return fit_to_raft(options, scenarios);
-}
-
 // Checks that the Raft has the options which the scenarios set, and moves the scenarios that it
 // can't run to `options.left_out`. A saved failure keeps the adapter's defaults of its time. A Raft
 // that is a program gets persistent workers, because it is slow to start.
@@ -288,16 +237,18 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
         warn_of_other_raft(scenario, options.raft());
     if (const auto errors = option_errors(options, scenarios); !errors.empty())
         return report_errors(errors);
-    if (options.guest == nullptr) {
-        options.left_out = keep_runnable_by_our_raft(scenarios);
-        return std::nullopt;
-    }
     for (scenarios::Scenario& scenario : scenarios) {
         const SavedVerdict saved = verdict_beside(scenario.source.file);
+        scenario.source.has_storm_limit |= saved.has_storm_limit;
+        if (options.guest == nullptr) continue;
         keep_defaults(scenario, saved.defaults, &options.guest->raft());
         // A trace has no verdict beside it.
         keep_switches(scenario, saved.saved_by.empty() ? options.failure_saved_by : saved.saved_by,
                       &options.guest->raft());
+    }
+    if (options.guest == nullptr) {
+        options.left_out = keep_runnable_by_our_raft(scenarios);
+        return std::nullopt;
     }
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program())
@@ -340,9 +291,7 @@ bool is_raft_of(const scenarios::Project& project, const scenarios::RaftSource& 
 }
 
 Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft) {
-    return about(
-        file, fmt::format("this tested {}: name it with --raft or --raft-command, or add --project",
-                          raft));
+    return about(file, fmt::format("this tested {}: name it with --raft or --raft-command", raft));
 }
 
 // Returns the part of the command's options that the simulator needs for each run, with the factory

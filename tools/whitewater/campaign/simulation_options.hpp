@@ -42,12 +42,17 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     unsigned jobs = 1;                                      // the number of runs at the same time
     std::function<bool()> is_interrupted;                   // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
-    bool is_raft_of_project = false;             // --project has opened the guest
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the Raft can't run
     std::string upgrade_from;                    // names the old version, which choose_raft() opens
     std::vector<std::string> upgrade_notes;      // on changes that the upgrade doesn't test
     std::string failure_saved_by;  // the version of Whitewater, if the command repeats a failure
     std::set<std::string> undeclared;  // the IDs in `known` that only with_known_ids() has added
+
+    // raft_choice.hpp fills these in.
+    std::shared_ptr<const scenarios::Project> project;  // null unless it supplies the Raft
+    bool has_opened_raft = false;
+    bool is_raft_of_project = false;  // so `run` needs no option to select it
+    std::string replay_option;        // what `replay FOLDER` needs for that, after a space
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }
@@ -73,15 +78,6 @@ BuildRequest build_request_of(const Parsed& parsed);
 // the Raft is no library that Whitewater builds.
 std::optional<Diagnostic> option_without_library(const Parsed& parsed);
 
-// Opens the Raft to test, unless the options have it, and leaves out the scenarios that it can't
-// run. Returns the exit code if that fails.
-std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
-                               std::vector<scenarios::Scenario>& scenarios);
-
-// Opens the Raft that the command line names, unless the options have one. A program starts in
-// `directory`.
-std::vector<Diagnostic> open_named_raft(const Parsed& parsed, SimulationOptions& options,
-                                        const std::string& directory = ".");
 // Checks the Raft's options, and leaves out the scenarios that it can't run. Returns the exit code
 // if that fails.
 std::optional<int> fit_to_raft(SimulationOptions& options,

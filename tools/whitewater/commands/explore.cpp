@@ -39,7 +39,7 @@ po::options_description explore_options() {
         "list the functions that never ran");
     add("print", "print the first run's scenario and exit");
     add_digest_options(options);
-    add_project_option(options);
+    add_project_options(options);
     add_simulation_options(options);
     return options;
 }
@@ -137,7 +137,8 @@ int explore_command(const Words& words) {
         .about =
             "Fuzzes a Raft by running scenarios with many seeds on all cores. Failures are grouped "
             "by ID, and the first in each group is shrunk and saved in a failure folder. With "
-            "--swarm, the scenarios are generated at random, so no FILE is needed.\n" +
+            "--swarm, the scenarios are generated at random, so no FILE is needed. Inside a "
+            "project, it builds and tests the project's Raft.\n" +
             std::string(about_names),
         .needs_file = false};
     if (const auto code = parse_words(words, explore_options(), help, parsed)) return *code;

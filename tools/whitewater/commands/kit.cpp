@@ -76,6 +76,7 @@ int search_for_kit(std::vector<std::string> words) {
     if (!has_limit && (!project || has_files)) words.insert(words.begin(), "--seeds=1..100");
     if (!project && !has_files && !options.contains("swarm"))
         words.insert(words.begin(), "--swarm");
+    if (!project) words.insert(words.begin(), "--no-project");
     const int code = project ? test_command(words) : explore_command(words);
     if (code != 0) print_reports(options["out"]);
     return code;

@@ -41,8 +41,7 @@ po::options_description replay_options() {
         "first compare with this version to tell whether the failure is new, as 'test --base' "
         "does");
     add_verbose_option(options);
-    add_project_option(options);
-    add_no_project_option(options);
+    add_project_options(options);
     add_simulation_options(options);
     return options;
 }
@@ -50,12 +49,11 @@ po::options_description replay_options() {
 // Returns the scenario that a search draws for this seed. It uses only the features of the Raft, so
 // this opens the Raft first.
 Result<FailureFile> random_run(const Parsed& parsed, Seeds seed, SimulationOptions& options) {
-    if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
+    if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
     if (auto errors = add_old_version(options); !errors.empty()) return errors;
     for (const std::string& setting : options.setup)
         if (options.guest != nullptr && setting.starts_with("mutation"))
-            return about("--set",
-                         "bugs can be planted only in Whitewater's own Raft; add --no-project");
+            return about("--set", "bugs can be planted only in Whitewater's own Raft");
     Plan plan;
     plan.is_swarm = true;
     plan.scenarios = {{random_scenario_name, ""}};
@@ -146,9 +144,7 @@ int replay_as_parsed(Parsed parsed) {
     const std::optional<Seeds> seed = seeds_given(parsed.options, errors);
     if (errors.empty()) errors = errors_in_files(parsed, seed);
     if (!errors.empty()) return report_errors(errors);
-    // People copy a seed from the output of `test`, so use the project's Raft, as `test` did.
     if (seed) prefer_project(parsed);
-    // This must come before read_options_and_project(), which may open the project's Raft.
     if (parsed.has("base")) Guest::keep_versions_apart();
     RunCommandOptions options;
     errors = read_options_and_project(parsed, options);
@@ -171,13 +167,13 @@ int replay_command(const std::vector<std::string>& words) {
             "       whitewater replay [OPTION]... [SCENARIO] --seed N",
         .about =
             "Reproduces a saved failure or a seed against the current code.\n"
-            "FAILURE is a failure folder or a trace. A folder records which Raft failed, and that "
-            "Raft is loaded or executed unless you name another. If the saved run no longer fails, "
-            "many other seeds are tried, so exit code 0 means that the failure is gone. A trace, "
-            "or a folder with --original, is run only once.\n"
+            "FAILURE is a failure folder or a trace. If the saved run no longer fails, many other "
+            "seeds are tried, so exit code 0 means that the failure is gone, and 8 that they can't "
+            "tell. A trace, or a folder with --original, is run only once.\n"
             "With --seed, it runs SCENARIO with that seed or, without SCENARIO, the random "
-            "scenario that 'test' generates from it. Inside a project, --seed builds and tests the "
-            "project's Raft.\n",
+            "scenario that 'test' generates from it.\n"
+            "Inside a project, it builds and tests the project's Raft. Elsewhere, it tests the "
+            "folder's Raft if that is bundled; name any other with --raft or --raft-command.\n",
         .needs_file = false};
     if (const auto code = parse_words(words, replay_options(), help, parsed)) return *code;
     return replay_as_parsed(parsed);

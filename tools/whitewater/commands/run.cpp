@@ -32,7 +32,7 @@ po::options_description run_options() {
         "unconfirmed writes; with --json, include the explanation in the JSON")(
         "quiet,q", "print exactly one line for each scenario that passes");
     add_digest_options(options, "print one line of JSON per run on standard output");
-    add_project_option(options);
+    add_project_options(options);
     add_simulation_options(options);
     return options;
 }
@@ -71,11 +71,13 @@ std::vector<Diagnostic> use_failure_folder(Parsed& parsed, RunCommandOptions& op
 
 int run_command(const Words& words) {
     Parsed parsed;
-    const Help help{"usage: whitewater run [OPTION]... FILE...",
-                    "Runs scenarios in the simulator and checks safety, liveness, and "
-                    "linearizability. It tests Whitewater's own Raft unless you pass --project, "
-                    "--raft, or --raft-command. The exit code is that of the worst verdict.\n" +
-                        std::string(about_names)};
+    const Help help{
+        "usage: whitewater run [OPTION]... FILE...",
+        "Runs scenarios in the simulator and checks safety, liveness, and "
+        "linearizability. Inside a project, it builds and tests the project's Raft, and elsewhere "
+        "Whitewater's own, unless you pass --raft or --raft-command. The exit code is that of the "
+        "worst verdict.\n" +
+            std::string(about_names)};
     if (const auto code = parse_words(words, run_options(), help, parsed)) return *code;
 
     RunCommandOptions options;

@@ -127,7 +127,7 @@ po::options_description shrink_options() {
     options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
                           "write the scenario to this file (default: standard output)");
     add_seed_options(options);
-    add_project_option(options);
+    add_project_options(options);
     add_simulation_options(options);
     return options;
 }

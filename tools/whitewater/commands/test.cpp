@@ -21,7 +21,9 @@ po::options_description test_options() {
         "fail only on failures that this version doesn't have; name a git revision, a folder, a "
         "release of the library, or 'none'");
     add("fail-fast", "stop after the first new failure");
-    add("fail-unattributed", "also fail if the comparison with the base is inconclusive");
+    add("fail-unattributed",
+        "fail if a comparison with the base is inconclusive, even if an old bug could explain the "
+        "failure");
     add("no-coverage",
         "skip the check for changed functions that no run reaches (only done with a base)");
     add("profile", text_value("NAME"),

@@ -92,7 +92,7 @@ int view_command(const Words& words) {
         "run the scenario with this seed; without a scenario, generate a random one from it");
     po::options_description of_runs("options for a scenario");
     add_verbose_option(of_runs);
-    add_no_project_option(of_runs);
+    add_project_options(of_runs);
     add_simulation_options(of_runs);
     options.add(of_runs);
     Parsed parsed;

@@ -212,7 +212,8 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.raft_title = json.value("raft_title", plan.raft);
         plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
         // "--raft FILE" is a placeholder for the user to fill in.
-        plan.raft_option = json.value("raft_option", "--raft FILE");
+        plan.raft_option = json.value("raft_option", plan.raft.empty() ? "" : "--raft FILE");
+        if (!plan.raft_option.empty()) plan.replay_option = " " + plan.raft_option;
         plan.terms = terms_in(json);
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "scenarios/failure/cause/separation.hpp"
 #include "scenarios/failure/project/project.hpp"
 #include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/files/json_input.hpp"
@@ -43,6 +44,8 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
     auto errors = read_json_file(folder.file(failure_files::verdict), [&](const Json& json) {
         const Json& finding = json.at("findings").at(0);
         finding.at(finding.contains("id") ? "id" : "signature").get_to(saved.id);
+        saved.verdict = scenarios::verdict_named(finding.value("verdict", ""))
+                            .value_or(scenarios::Verdict::safety);
         saved.event = count_in(finding.at("event"));
         // A finding has a line of the scenario only if a step, such as `expect`, has failed.
         saved.is_of_step = count_in(finding.at("line")) != 0;
@@ -58,6 +61,9 @@ Result<SavedVerdict> read_verdict(const FailureFolder& folder) {
         saved.terms = terms_in(json);
         saved.options = verdict_options_in(json.at("options"));
         saved.behind = json.at("options").value("behind", std::set<std::string>());
+        for (const std::string& id : scenarios::ids_that_hide(saved.symptom, saved.behind))
+            saved.options.known.erase(id);
+        saved.has_storm_limit = json.value("storm_limit", false);
     });
     if (!errors.empty()) return errors;
     return saved;
@@ -107,14 +113,18 @@ Result<std::string> directory_of(const SavedRaft& raft, const std::string& folde
                                      fmt::join(raft.needs, " and "), raft.directory, option));
 }
 
+bool has_same_name(const std::string& title, const std::string& other) {
+    const auto name_in = [](const std::string& text) {
+        return text.substr(0, text.find_first_of(" ,"));
+    };
+    return name_in(title) == name_in(other);
+}
+
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft) {
     std::string original_raft = scenarios::found_with(scenario.source.lines);
     // Older folders name their Raft only in verdict.json, and not in a comment of the scenario.
     if (original_raft.empty()) original_raft = verdict_beside(scenario.source.file).raft;
-    const auto name_in = [](const std::string& title) {
-        return title.substr(0, title.find_first_of(" ,"));
-    };
-    if (original_raft.empty() || name_in(original_raft) == name_in(raft)) return;
+    if (original_raft.empty() || has_same_name(original_raft, raft)) return;
     print_err("{}: warning: this was found with {}, but now runs with {}\n", scenario.source.file,
               original_raft,
               raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "

@@ -25,7 +25,8 @@ struct SavedRaft {
 
 // The part of verdict.json that a replay needs.
 struct SavedVerdict {
-    std::string id;           // of the finding; in format 1, its signature
+    std::string id;  // of the finding; in format 1, its signature
+    scenarios::Verdict verdict{};
     sim::Seq event = 0;       // at which the run failed
     bool is_of_step = false;  // a step of the scenario failed, and no check of Whitewater
     std::string raft;         // the title of the Raft; empty for our own
@@ -41,6 +42,7 @@ struct SavedVerdict {
     std::string saved_by;          // the version of Whitewater
     std::set<std::string> behind;  // as in FailureOrigin
     std::string exit_path;         // as in Finding
+    bool has_storm_limit = false;  // as in Source
 
     // Returns true if the finding is the saved one, under any of its names.
     bool is_about(const scenarios::Finding& found) const {
@@ -60,6 +62,9 @@ SavedVerdict verdict_beside(const std::filesystem::path& file);
 // place relative to `folder`, in case the checkout has moved, then the saved directory, and then
 // the working directory.
 Result<std::string> directory_of(const SavedRaft& raft, const std::string& folder);
+
+// Returns true if two titles, such as "libmine 1.4.0, 5f0c21ab", differ at most in their versions.
+bool has_same_name(const std::string& title, const std::string& other);
 
 // Prints a warning if the scenario was found with another Raft than `raft`, which is a title, or
 // empty for ours. Versions may differ.

@@ -98,7 +98,11 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;
     plan.upgrade_notes = options.upgrade_notes;
-    if (options.guest == nullptr) return plan;
+    plan.replay_option = options.replay_option;
+    if (options.guest == nullptr) {
+        plan.raft_option = options.replay_option.empty() ? "" : "--no-project";
+        return plan;
+    }
     plan.raft = options.raft();
     plan.raft_title = options.guest->title();
     plan.raft_name = options.guest->raft().adapter().name();

@@ -13,15 +13,13 @@ namespace {
 // Returns the option that names the Raft, and a shell comment with its title. Because of that
 // comment, it must be the last part of a command.
 std::string raft_option_text(const Plan& plan) {
-    return plan.raft.empty() ? ""
-                             : fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
+    if (plan.raft.empty()) return plan.replay_option;
+    return fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
 }
 
-// Returns --project for a project's Raft. Unlike the path of the adapter, that option rebuilds it
-// first.
 std::string raft_option_text(const SimulationOptions& options) {
     if (!options.is_raft_of_project) return raft_option_text(plan_of(options, {}));
-    return " --project" + (options.guest ? upgrade_words(options.guest->source()) : "");
+    return options.guest ? upgrade_words(options.guest->source()) : "";
 }
 
 }  // namespace

@@ -81,6 +81,7 @@ class Replay {
                 record.failures = {
                     {.run = record.run, .finding = result.findings[0], .command = command}};
             summary.add(record);
+            if (objection_) summary.add_problem(*objection_);
         }
         Digest digest = summary.digest_after_runs();
         digest.next = next_command_;
@@ -224,6 +225,10 @@ class Replay {
         if (failure_.saved.is_of_step || options_.scenarios.size() == 1) {
             is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
             if (is_gone_) remark_ = "the failure is gone from this run\n";
+            if (!has_evidence)
+                cannot_tell("the run ends too early to show whether the failure is gone");
+            else if (!is_gone_ && !failure_.saved.is_of_step)
+                cannot_tell("this Raft's timing may just hide the failure; leave out --original");
             return;
         }
         std::vector<Scenario> forms(options_.scenarios.begin() + 1, options_.scenarios.end());
@@ -252,15 +257,33 @@ class Replay {
             remark_ = "the original run no longer fails in this way, but a similar one does\n";
         if (!has_tried_enough()) return;
         if (raft_ == ReplayedRaft::other) {  // its timing may only hide the failure
-            remark_ = printable_lines(
-                verdict_on_other_raft(failure_, options_.scenarios.front(), options_));
+            compare_with_failed_raft();
         } else if (has_evidence) {
             is_gone_ = true;
             remark_ = fmt::format(
                 "the failure is gone, and {} similar runs don't reproduce it either\n", tried);
         } else {
-            remark_ = "can't tell whether the failure is gone, because every run ends too early\n";
+            cannot_tell("can't tell whether the failure is gone, because every run ends too early");
         }
+    }
+
+    void compare_with_failed_raft() {
+        using scenarios::Attribution;
+        const auto [attribution, evidence] =
+            verdict_on_other_raft(failure_, options_.scenarios.front(), options_);
+        if (attribution == Attribution::is_new)
+            remark_ =
+                printable_lines("only the folder's Raft has the failure\n  " + evidence + "\n");
+        else if (attribution == Attribution::old)
+            objection_ = scenarios::make_finding(failure_.saved.verdict, failure_.saved.id,
+                                                 "this Raft has the failure, too. " + evidence);
+        else
+            cannot_tell("can't tell whether this Raft has the failure. " + evidence);
+    }
+
+    void cannot_tell(std::string why) {
+        objection_ =
+            scenarios::make_finding(Verdict::undecided, "replay.undecided", std::move(why));
     }
 
     // Prints the result of the chosen run, says if it is another failure than the saved one, and
@@ -308,6 +331,7 @@ class Replay {
     RunCommandOptions options_;
     ReplayedRaft raft_;
     bool is_gone_ = false;
+    std::optional<scenarios::Finding> objection_;  // why a run that passes settles nothing
     std::string remark_;  // says whether other scenarios or seeds still fail
     PoolExecutor executor_{options_, [] {}};
     std::string next_command_;  // the command to suggest after a failure

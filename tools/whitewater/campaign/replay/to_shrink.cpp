@@ -8,12 +8,11 @@
 
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/language/step_queries.hpp"
 #include "scenarios/runner/missing_features.hpp"
 #include "scenarios/runner/overrides.hpp"
-#include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/replay/folder_raft.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/library.hpp"
@@ -70,74 +69,6 @@ Result<FailureFile> read_from_folder(const FailureFolder& folder, const Words& s
     return failure;
 }
 
-// Returns the saved Raft with the version or checkout that the command line asks for, if any. That
-// may be one with a fix.
-SavedRaft with_requested_version(SavedRaft saved, const BuildRequest& request) {
-    if (request.version.empty() && request.checkout.empty()) return saved;
-    std::erase(saved.needs, saved.source.checkout);
-    saved.source.version = request.version;
-    saved.source.checkout = request.checkout;
-    return saved;
-}
-
-// Opens the Raft that a failure's folder names. It first prints what it will load or run, because
-// the folder may come from a stranger.
-Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Parsed& parsed,
-                                               Guest::Terms terms) {
-    SavedRaft saved = with_requested_version(file.saved.source, build_request_of(parsed));
-    scenarios::RaftSource& source = saved.source;
-    if (source.is_empty()) {
-        Diagnostic error =
-            unnamed_raft_error(file.is_trace ? file.trace_file : file.folder, file.saved.raft);
-        if (!file.saved.test_command.empty())
-            error.message += ", or run " + file.saved.test_command;
-        return error;
-    }
-    const Result<std::string> directory = directory_of(saved, file.folder);
-    if (!directory) return directory.errors();
-    for (std::string* path : {&source.file, &source.checkout}) {
-        const bool is_needed = std::count(saved.needs.begin(), saved.needs.end(), *path) > 0;
-        if (is_needed && directory.value() != ".")
-            *path = (std::filesystem::path(directory.value()) / *path).lexically_normal();
-    }
-    if (names_library(source.file)) {
-        source.upgrade_from.clear();  // it gets a line of its own
-        print_err("using the folder's Raft: {}\n", raft_words(source));
-        return Guest::build(source.file, {source.version, source.checkout}, terms);
-    }
-    if (const std::optional<Diagnostic> error = option_without_library(parsed)) return *error;
-    if (source.file.empty()) {
-        print_err("running the folder's Raft in {}: {}\n", shell_word(directory.value()),
-                  source.command);
-        return Guest::start(source.command, terms, directory.value());
-    }
-    print_err("loading the folder's Raft: {}\n", source.file);
-    return Guest::open(source.file, terms);
-}
-
-// Puts the old version that the folder names beside the Raft, unless the command line names one.
-std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
-                                              SimulationOptions& options) {
-    const std::string& name = file.saved.source.source.upgrade_from;
-    if (name.empty() || !mixes_versions(file.scenario)) return {};
-    const Result<std::string> found = directory_of(file.saved.source, file.folder);
-    const std::filesystem::path directory = found ? found.value() : ".";
-    if (options.upgrade_from.empty()) {
-        // A folder may come from a stranger. A user who names the Raft expects no other program to
-        // run.
-        std::error_code ignored;
-        const bool is_path = std::filesystem::exists(directory / name, ignored);
-        if (is_path && names_raft(parsed))
-            return {
-                about(file.folder,
-                      fmt::format("this upgrades from {}; name that with --upgrade-from", name))};
-        options.upgrade_from = is_path ? (directory / name).lexically_normal().string() : name;
-        print_err("using the folder's old version: {}\n", options.upgrade_from);
-    }
-    if (auto errors = open_named_raft(parsed, options); !errors.empty()) return errors;
-    return add_old_version(options, directory);
-}
-
 // Returns whether the run shows a failure that can be shrunk.
 bool has_failed(const Scenario& scenario, const RunResult& result) {
     if (scenario.setup.must) return judge_must(scenario, result) == scenarios::MustResult::expected;
@@ -157,9 +88,7 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
     const ScenarioFile& file = files.value().front();
     const Result<Bytes> bytes = read_input(file.path);
     if (!bytes) return bytes.errors();
-    const bool is_trace = sim::is_binary_trace(bytes.value()) ||
-                          sim::is_text_trace(bytes.value()) ||
-                          as_text(bytes.value()).starts_with(R"({"format":)");
+    const bool is_trace = tools::is_trace(bytes.value());
     Result<FailureFile> failure = FailureFile{};
     if (is_trace) {
         failure = read_from_trace(bytes.value(), file.name, seeds);
@@ -201,17 +130,8 @@ std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile&
                                         SimulationOptions& options) {
     options.terms.add(file.saved.terms.flags());
     options.failure_saved_by = file.saved.saved_by;
-    if (mixes_versions(file.scenario)) Guest::keep_versions_apart();
-    if (!file.saved.raft.empty() && !names_raft(parsed) && !parsed.has("project")) {
-        Result<std::shared_ptr<Guest>> guest = open_saved_raft(file, parsed, options.terms);
-        if (!guest) return guest.errors().front();
-        options.guest = std::move(guest.value());
-    }
-    if (const auto errors = add_saved_old_version(file, parsed, options); !errors.empty())
+    if (const auto errors = open_raft_for(file, parsed, options); !errors.empty())
         return errors.front();
-    // Ignore the project's known failures. If this one is among them, the run would pass, and the
-    // failure would seem to be gone.
-    if (file.is_trace || !file.folder.empty()) options.known = known_option_values(parsed);
     const VerdictOptions& saved = file.saved.options;
     for (const std::string& id : saved.known)
         if (options.known.insert(id).second && file.saved.behind.contains(id))

@@ -32,9 +32,8 @@ Result<FailureFile> read_failure(const std::string& word, const Words& setup,
 // is a file, or if the folder has no trace of a shrunk run.
 Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup);
 
-// Adds the options with which the run failed. If the command line names no Raft, says which one
-// the folder names, and opens that. Call it before choose_raft(). Returns an error if the Raft is
-// missing.
+// Adds the options with which the run failed, and opens the Raft for it. Call it before
+// choose_raft().
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options);
 

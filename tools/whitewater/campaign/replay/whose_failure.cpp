@@ -8,6 +8,8 @@
 #include "scenarios/failure/triage/comparison.hpp"
 #include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/plan/versions/base.hpp"
+#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/replay/folder_raft.hpp"
 #include "tools/whitewater/campaign/save/first_difference.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/progress.hpp"
@@ -54,49 +56,49 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
     return suspect;
 }
 
+// Opens the Raft that had the failure, if it may run.
+Result<std::shared_ptr<Guest>> open_failed_raft(const FailureFile& failure, Guest::Terms terms) {
+    const Result<Project> project = project_here();
+    if (!project || failure.saved.source.source.is_empty() ||
+        !names_raft_of(project.value(), failure))
+        return open_saved_raft(failure, {}, terms);
+    if (const std::optional<Diagnostic> error = build_project(project.value())) return *error;
+    return open_raft_of(project.value(), terms);
+}
+
 }  // namespace
 
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const SimulationOptions& options) {
-    const BuildRequest request = build_request_of(parsed);
     const SavedVerdict& saved = failure.saved;
-    const bool is_chosen = names_raft(parsed) || (options.is_raft_of_project && options.guest);
+    if (options.guest == nullptr || saved.raft == options.raft()) return false;
+    const scenarios::RaftSource& source = saved.source.source;
+    // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
+    // the project's.
+    if (!saved.raft.empty() && source.is_empty()) return false;
+    if (options.is_raft_of_project && !source.file.starts_with('@'))
+        return !has_same_name(saved.raft, options.raft());
+    const BuildRequest request = build_request_of(parsed);
+    const bool is_chosen = names_raft(parsed) || options.is_raft_of_project;
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
-    // A folder that a kit's unit test has written doesn't say where its Raft is, so assume the same
-    // one.
-    if (saved.raft == options.raft() || (!saved.raft.empty() && saved.source.source.is_empty()))
-        return false;
-    return !is_raft_of(project_for_raft(saved.source.source), options.guest->source());
+    return !is_raft_of(project_for_raft(source), options.guest->source());
 }
 
-// Returns lines that say whether the Raft of `options` has the failure, too. It compares that Raft,
-// as the base, with the one that had the failure. A folder may come from a stranger, so its Raft is
-// opened only if it is a shipped library's release, or that of the project here.
-std::string verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
-                                  const SimulationOptions& options) {
-    const scenarios::RaftSource& source = failure.saved.source.source;
-    std::optional<Project> project = source.is_empty() ? std::nullopt : project_of(source);
-    // names_library() rules out a shared object whose file name only begins with '@'.
-    if (source.file.starts_with('@') && source.checkout.empty() && names_library(source.file))
-        project = project_for_raft(source);
-    const std::string cannot_tell = "can't tell whether this Raft has the failure";
-    if (!project)
-        return cannot_tell +
-               ", because different timing may just hide it\n"
-               "  to compare it with the folder's Raft, name this one with --base\n";
-    Result<std::shared_ptr<Guest>> failed_raft = open_raft_of(*project, options.terms);
+// Compares the Raft of `options`, as the base, with the one that had the failure.
+OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure, const Scenario& original,
+                                       const SimulationOptions& options) {
+    using scenarios::Attribution;
+    Result<std::shared_ptr<Guest>> failed_raft = open_failed_raft(failure, options.terms);
     if (failed_raft) failed_raft = failed_raft.value()->upgraded_like(*options.guest);
     if (!failed_raft)
-        return fmt::format("{}: {}\n", cannot_tell, failed_raft.errors().front().message);
+        return {Attribution::unattributed,
+                "Different timing may just hide it. To compare the two, replay the folder with its "
+                "own Raft, and name this one with --base."};
     // The folder's Raft takes the place of the change, so a "new" failure is one that only it has.
     SimulationOptions both = options;
     both.base = std::exchange(both.guest, failed_raft.value());
     const Suspect suspect = compare_failure(failure.saved, original, both, /*budgets=*/1);
-    // In the order of scenarios::Attribution.
-    const std::array<std::string, 3> verdicts{cannot_tell, "only the folder's Raft has the failure",
-                                              "this Raft has the failure, too"};
-    return fmt::format("{}\n  {}\n", verdicts[static_cast<std::size_t>(suspect.attribution)],
-                       evidence_for(suspect, "the folder's Raft", "this one"));
+    return {suspect.attribution, evidence_for(suspect, "the folder's Raft", "this one")};
 }
 
 // Opens the version that `base` names, and prints whether it has the failure, too, with the
@@ -109,8 +111,6 @@ std::vector<Diagnostic> print_verdict_on_base(const std::string& base, const Fai
     const scenarios::RaftSource source =
         options.guest ? options.guest->source() : scenarios::RaftSource();
     const Project project = project_of(source).value_or(project_for_raft(source));
-    if (project.build)
-        print_err("note: only 'whitewater test' runs your build, so this uses its last result\n");
     const Result<Base> opened = open_base(base, project, options);
     if (!opened) return opened.errors();
     options.base = opened.value().guest;

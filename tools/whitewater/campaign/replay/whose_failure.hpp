@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "scenarios/failure/triage/suspect.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 
 namespace whitewater::tools {
@@ -14,11 +15,15 @@ namespace whitewater::tools {
 bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const SimulationOptions& options);
 
-// Compares the Raft of the options with that of the failure's folder, and returns the verdict as
-// lines. A folder may come from a stranger, so this opens its Raft only if that is a release, or
-// the one of the project here.
-std::string verdict_on_other_raft(const FailureFile& failure, const scenarios::Scenario& original,
-                                  const SimulationOptions& options);
+struct OtherRaftVerdict {
+    // `is_new`: only the folder's Raft has the failure. `old`: the other one has it, too.
+    scenarios::Attribution attribution{};
+    std::string evidence;
+};
+// Compares the Raft of the options with that of the failure's folder, if the latter may run.
+OtherRaftVerdict verdict_on_other_raft(const FailureFile& failure,
+                                       const scenarios::Scenario& original,
+                                       const SimulationOptions& options);
 
 // Prints whether the failure is new, or whether the version that `base` names has it, too. For a
 // new one, it adds the first call in which the versions differ. Returns the errors from opening

@@ -62,6 +62,7 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     std::erase_if(saved.settings,
                   [](const std::string& setting) { return !setting.starts_with("inert="); });
     scenarios::FailureOrigin origin{.options = saved, .behind = options.undeclared};
+    origin.replay_option = options.replay_option;
     if (options.guest == nullptr) return origin;
     origin.raft = options.raft();
     origin.source = options.guest->source();
@@ -137,7 +138,8 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
         print_err(
             "the search for harm was interrupted after {}; to restart it, run\n"
             "  whitewater shrink {}\n",
-            counted(answer.runs, "run"), scenarios::shell_word(folder.path()));
+            counted(answer.runs, "run"),
+            scenarios::shell_word(folder.path()) + options_.replay_option);
     return false;
 }
 

@@ -32,7 +32,7 @@ void Summary::add(const RunRecord& record) {
     for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
     for (const std::string& fault : record.faults) ++faults_[fault];
     for (const std::string& feature : result.figures.worked) ++features_[feature];
-    is_search_ |= record.is_of_search;
+    if (record.is_of_search) searched_.insert(record.run.scenario);
     if (record.has_feature_sample) ++sampled_runs_;
     add_costs(record);
 }
@@ -199,6 +199,10 @@ std::vector<CampaignProblem> Summary::problems() const {
         problems.push_back({finding});
     judge_scenarios(problems);
     if (missing_runs_) problems.push_back(*missing_runs_);
+    for (const std::size_t scenario : searched_)
+        if (const auto finding = judge_share_of_passes(tallies_[scenario]);
+            finding && problems.empty())
+            problems.push_back({*finding, scenario});
     return problems;
 }
 

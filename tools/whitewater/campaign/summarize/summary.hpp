@@ -96,6 +96,7 @@ class Summary {
     };
     using IsExceeded = bool (BudgetTotals::*)(const scenarios::Budget&) const;
 
+    bool is_search() const { return !searched_.empty(); }
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;
@@ -148,7 +149,8 @@ class Summary {
     std::optional<CampaignProblem> missing_runs_;
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
-    bool is_search_ = false;        // true for a search, whose runs report faults and costs
+    std::set<std::size_t>
+        searched_;                  // the scenarios of a search, whose runs report faults and costs
     bool has_ended_early_ = false;  // --fail-fast stopped a shard for too much wasted work
     std::map<std::string, std::uint64_t> faults_;    // the runs in which each kind took effect
     std::map<std::string, std::uint64_t> features_;  // the runs in which each one worked

@@ -6,7 +6,6 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/runner/judge/storm.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
@@ -224,13 +223,7 @@ std::vector<std::string> Summary::lines_for_inapplicable_runs() const {
 // Adds short notes on what the user may want to change: scenarios that didn't run, warnings, and
 // checks that need more from the adapter. The summary has to stay short, so it names only a few.
 void Summary::add_notes(Digest& digest) const {
-    if (is_search_ && faults_.empty()) digest.notes.emplace_back("no fault took effect");
-    if (const auto storms = total_.exemptions.find(scenarios::ended_by_storm);
-        storms != total_.exemptions.end())
-        digest.notes.push_back(fmt::format(
-            "a storm of events cut {} short, first seed {}; see 'whitewater explain {}'",
-            counted(storms->second.runs, "run"), storms->second.first.seed,
-            scenarios::ended_by_storm));
+    if (is_search() && faults_.empty()) digest.notes.emplace_back("no fault took effect");
     for (const std::string& note : plan_.upgrade_notes) digest.notes.push_back(printable(note));
     // Much of the library doesn't apply to a given Raft, and needs no remark. But the user can
     // change their own files, and if no scenario applies, there is no other result.
@@ -287,7 +280,7 @@ Digest Summary::digest() const {
         if (digest.next.empty() && failure.fails() && !failure.folder.empty() &&
             !failure.first_run.empty())
             digest.next = fmt::format("reproduce with\n  whitewater replay {}\n",
-                                      printable(shell_word(failure.folder)));
+                                      printable(shell_word(failure.folder) + plan_.replay_option));
     }
     return digest;
 }

@@ -133,7 +133,7 @@ std::string Summary::details_of_search() const {
 std::string Summary::details() const {
     const auto name = [this](RunId run) { return run_name(run); };
     const scenarios::RunResult together = judge_whole_campaign();
-    std::string text = is_search_ ? details_of_search() : "";
+    std::string text = is_search() ? details_of_search() : "";
     text += features_line(plan_.declared, features_);
     for (const std::string& warning : warnings()) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);

@@ -10,7 +10,7 @@ namespace whitewater::tools {
 // scenario about elections knows that it takes no snapshot.
 bool Summary::should_try_everything() const {
     constexpr std::size_t few = 10;
-    return is_search_ || plan_.scenarios.size() + plan_.left_out.size() > few;
+    return is_search() || plan_.scenarios.size() + plan_.left_out.size() > few;
 }
 
 // Returns true if the scenarios have asked for the feature. A request doesn't count if the
