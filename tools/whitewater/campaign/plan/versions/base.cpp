@@ -9,6 +9,7 @@
 #include <cctype>
 
 #include "tools/whitewater/adapters/libraries/build_cache.hpp"
+#include "tools/whitewater/campaign/plan/versions/isolation.hpp"
 #include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
@@ -29,19 +30,6 @@ bool looks_like_version(std::string_view name) {
     name.remove_prefix(name.starts_with('v') ? 1 : 0);
     return !name.empty() && std::isdigit(static_cast<unsigned char>(name[0])) != 0 &&
            name.find('.') != std::string_view::npos && name.find("...") == std::string_view::npos;
-}
-
-// Returns a shared library in `folder` that both versions would load, or else an empty string. That
-// happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.
-std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
-    if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
-    std::error_code ignored;
-    for (const std::string& file : change.deferred_object()->libraries())
-        for (const std::string& other : base.deferred_object()->libraries())
-            if (fs::equivalent(file, other, ignored) &&
-                !fs::proximate(file, folder, ignored).string().starts_with("../"))
-                return file;
-    return {};
 }
 
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
@@ -72,9 +60,13 @@ constexpr VersionUse as_old_version{"--upgrade-from", "the old version", ""};
 
 class BaseOpener {
   public:
-    BaseOpener(const std::string& name, const Project& project, Guest::Terms terms,
+    BaseOpener(const std::string& name, const Project& project, const SimulationOptions& options,
                const VersionUse& use)
-        : name_(name), project_(project), terms_(terms), use_(use) {}
+        : name_(name),
+          project_(project),
+          changed_(options.guest),
+          terms_(options.terms),
+          use_(use) {}
 
     // Opens the base. Its name may be a git revision, a folder, a shared object, or a released
     // version of the library, in this order of preference.
@@ -245,7 +237,14 @@ class BaseOpener {
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
         OpenedRaft guest =
             is_built_library ? open_library(raft) : open_raft_of(base_project.value(), terms_);
-        if (guest) copy.mark_whole();
+        if (!guest) return guest;
+        // This comes before the copy counts as built, so that the next command notices it, too.
+        if (const std::string file = rebuilt_file_of_both(*changed_, *guest.value()); !file.empty())
+            return mistake(
+                fmt::format("{} would run {}, too, which a build has changed; let `build` "
+                            "install nothing outside the project",
+                            use_.noun, file));
+        copy.mark_whole();
         return guest;
     }
 
@@ -308,6 +307,7 @@ class BaseOpener {
 
     const std::string& name_;
     const Project& project_;
+    std::shared_ptr<Guest> changed_;
     Guest::Terms terms_;
     VersionUse use_;
     const RaftSource change_ = raft_of(project_);
@@ -322,10 +322,11 @@ class BaseOpener {
 // Otherwise both would run the same code, and each new bug would look old.
 Result<Base> open_older(const std::string& name, const Project& project,
                         const SimulationOptions& options, const VersionUse& use) {
-    const BaseOpener opener(name, project, options.terms, use);
+    const BaseOpener opener(name, project, options, use);
     if (raft_of(project).is_empty())
         return opener.mistake("Whitewater's own Raft has no other version; name yours with --raft");
     try {
+        hide_repository_from_cache();
         Result<Base> base = opener.open();
         if (!base) return base;
         const Guest& change = *options.guest;

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "scenarios/failure/project/project.hpp"
@@ -98,12 +99,16 @@ std::optional<std::string> commit_or_head(const std::string& name, const fs::pat
 }
 
 // Returns the project's folder in the commit, relative to the top. The change may have moved the
-// project to `below`. It then has removed exactly one project file elsewhere.
+// project to `below`. It then has removed exactly one project file elsewhere. A file that a sparse
+// checkout only hides isn't removed, and has the tag S in the index.
 fs::path folder_before_move(const fs::path& top, const std::string& commit, const fs::path& below) {
+    const std::vector<std::string> index = git_list(
+        top, "ls-files -z -t -- " + shell_word(std::string("*") + scenarios::project_file));
     std::vector<fs::path> removed;
     for (const fs::path file : git_list(top, "ls-tree -r -z --name-only " + commit)) {
         if (file == below / scenarios::project_file) return below;
-        if (file.filename() == scenarios::project_file && !fs::exists(top / file))
+        if (file.filename() == scenarios::project_file && !fs::exists(top / file) &&
+            std::count(index.begin(), index.end(), "S " + file.string()) == 0)
             removed.push_back(file.parent_path());
     }
     const bool is_project = fs::exists(top / below / scenarios::project_file);
