@@ -11,7 +11,8 @@
 //    cover random runs while they have it over 2.5 times as often as when it was saved, if that
 //    rise is statistically significant.
 // 2. New, without a comparison. It is a kept failure that had been fixed, or its verdict makes a
-//    comparison meaningless, as `nondeterministic` and `internal_error` do.
+//    comparison meaningless, as `nondeterministic` and `internal_error` do, or only a limit of ours
+//    has left it undecided.
 // 3. Old. The base has a finding with that ID when it runs the same seed, at whatever event.
 // 4. Otherwise, the failure is a suspect, and both versions run its scenario with other seeds.
 //    - Each seed adds 1 to the suspect's score if the change has the failure, and subtracts 4 if
@@ -30,7 +31,13 @@
 // 5. When the budget of events is spent, any undecided suspect is new if another suspect with its
 //    ID is new, and the base has never had that ID. This requires that the base can run its
 //    scenario. Otherwise, an undecided suspect with a negative score is old. All other suspects
-//    stay unattributed, which by default doesn't fail the test.
+//    stay unattributed, which makes the test undecided unless an old bug can explain them
+//    (scenarios/verdict/rare_failures.hpp).
+//
+// If the project has no base, but lists the bugs of a bundled library, that library's release
+// stands in for one. It repeats only failed runs, because a sample of the others would more than
+// double the cost of a test. So an unattributed failure passes only if a listed bug fits it, and
+// hasn't become too frequent.
 //
 // The base's failures weigh four times as much, because blaming a correct change is the worse
 // mistake. The price is that a change which makes an old bug three times as frequent mostly passes.
@@ -49,7 +56,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/safety/findings.hpp"
 #include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/verdict/rare_failures.hpp"
 
 namespace whitewater::scenarios {
 
@@ -67,6 +76,21 @@ RunOfChange run_of_change(const FinishedRun& finished) {
     return run;
 }
 
+// Returns false if the failure counts even if the base has it, as does a kept one that is back. If
+// the checker gives up on both versions' histories, either may have a stale read. But a storm, a
+// flood, and an endless loop are what a Raft does, so the base can show that they are old.
+bool can_be_old(const FailedRun& failed) {
+    const std::string_view check = raft::check_in(failed.finding.id);
+    if (failed.finding.verdict == Verdict::undecided && check != "storm" && check != "flood" &&
+        check != "time")
+        return false;
+    return !failed.is_kept && is_comparable(failed.finding.verdict);
+}
+
+bool stays_unattributed(const Suspect& suspect) {
+    return suspect.attribution == Attribution::unattributed && !suspect.was_skipped;
+}
+
 }  // namespace
 
 Suspect suspect_of(const FailedRun& failed) {
@@ -79,20 +103,29 @@ Suspect suspect_of(const FailedRun& failed) {
             .events = failed.pattern.events};
 }
 
-// Returns false if the failure counts even if the base has it, as does a kept one that is back.
 bool FailureClassifier::needs_comparison(const FailedRun& failed) const {
-    return base_ && !failed.is_kept && is_comparable(failed.finding.verdict);
+    return base_ && can_be_old(failed);
+}
+
+// A build may take minutes, so it waits for the first failure that needs it.
+void FailureClassifier::open_release_for(const std::vector<FailedRun>& failures) {
+    if (std::none_of(failures.begin(), failures.end(), can_be_old)) return;
+    if (std::exchange(has_asked_for_release_, true)) return;
+    if (const std::optional<BaseVariants> both = variants_.for_release())
+        base_.emplace(WithBase{.versions = *both, .is_release = true});
 }
 
 // `failures` are those of the run that aren't known.
-void FailureClassifier::add_suspects(const FinishedRun& run,
-                                     const std::vector<FailedRun>& failures) {
+void FailureClassifier::add_suspects(const FinishedRun& run, const std::vector<FailedRun>& failures,
+                                     const BugMatches& bundled) {
     base_->effects.add(run_of_change(run));
     for (const FailedRun& failed : failures) {
         if (!needs_comparison(failed)) continue;
         const auto [entry, is_first] =
             compared_.insert({key_of(failed), {failed, suspect_of(failed)}});
         if (is_first) base_->waiting.push_back(&entry->second.suspect);
+        if (const auto bugs = bundled.find(failed.pattern.symptom); bugs != bundled.end())
+            entry->second.bugs = bugs->second;
         base_->has_unseen_id |= base_->seen_ids.insert(failed.finding.id).second;
     }
     if (!base_->waiting.empty()) ++base_->runs_waited;
@@ -166,6 +199,30 @@ Attribution FailureClassifier::attribution_of(const FailedRun& failed) const {
     return compared_.at(key_of(failed)).suspect.attribution;
 }
 
+bool FailureClassifier::has_unattributed() const {
+    return std::any_of(compared_.begin(), compared_.end(),
+                       [](const auto& keyed) { return stays_unattributed(keyed.second.suspect); });
+}
+
+std::string FailureClassifier::objection_to_unattributed(bool has_known) const {
+    if (!has_unattributed()) return {};
+    const ChangedRunCount& passed = base_->effects.passed_runs();
+    SignsOfOldBugs signs{has_known, passed.repeated, passed.altered};
+    for (const auto& [key, compared] : compared_) {
+        const Suspect& suspect = compared.suspect;
+        signs.has_old_failure |= suspect.attribution == Attribution::old;
+        if (!stays_unattributed(suspect)) continue;
+        if (base_->is_release) {
+            if (!compared.bugs) return "no listed bug fits it";
+        } else if (!suspect.can_be_compared) {
+            return "the base can't run its scenario";
+        } else if (suspect.base_has_reached_limit) {
+            return "a limit of Whitewater has cut the base's runs short";
+        }
+    }
+    return base_->is_release ? "" : why_no_old_bug_explains(signs);
+}
+
 // Returns false if later trials may still show that the failure is new. Even an old failure may,
 // through a consequence.
 bool FailureClassifier::is_settled(const FailedRun& failed) const {
@@ -185,7 +242,7 @@ void FailureClassifier::find_effects() {
         if (new_groups.contains(group_id_of(compared.suspect.id)))
             base_->effects.add_broken(compared.suspect.run);
     // The base repeats some of the passed runs, even if the suspects have used up the budget.
-    const std::uint64_t budget = base_->budget;
+    const std::uint64_t budget = base_->versions.budget;
     const std::uint64_t rest = budget - std::min(budget, base_->comparison.events_spent());
     base_->effects.repeat_passed_runs(std::max(rest, budget / 4));
     base_->effects.confirm_fixes(budget / 8);
@@ -193,7 +250,8 @@ void FailureClassifier::find_effects() {
 
 double FailureClassifier::progress() const {
     const std::uint64_t spent = base_->comparison.events_spent() + base_->effects.events_spent();
-    return static_cast<double>(std::min(spent, base_->budget)) / static_cast<double>(base_->budget);
+    return static_cast<double>(std::min(spent, base_->versions.budget)) /
+           static_cast<double>(base_->versions.budget);
 }
 
 }  // namespace whitewater::scenarios

@@ -1,4 +1,4 @@
-// Counts the runs that fit each listed bug, and stops excusing them once they are too frequent.
+// Counts the runs that fit each listed bug, and stops matching them once they are too frequent.
 #include "scenarios/failure/triage/bug_list.hpp"
 
 #include <fmt/format.h>
@@ -12,10 +12,14 @@ namespace whitewater::scenarios {
 
 namespace {
 
-void add_to(BugSighting& sighting, const FailedRun& failed) {
-    sighting.examples.try_emplace(failed.finding.id, failed);
-    sighting.ids.merge(ids_of(failed));
-    if (std::exchange(sighting.last_run, failed.run) != failed.run) sighting.runs += failed.count;
+BugMatch match_of(const FailedRun& failed, const std::vector<const KnownBug*>& bugs) {
+    BugMatch match;
+    for (const KnownBug* bug : bugs) {
+        match.bugs.emplace(bug->title, bug);
+        match.is_consent |= !bug->is_bundled();
+    }
+    match.name = match.bugs.size() == 1 ? bugs[0]->title : common_name(failed.finding);
+    return match;
 }
 
 }  // namespace
@@ -63,36 +67,34 @@ bool BugList::fits(const FailurePattern& pattern) const {
     return !bugs.empty() && too_frequent(bugs) == nullptr;
 }
 
-BugSighting& BugList::add_sighting(const FailedRun& failed, const Bugs& bugs) {
-    BugsByTitle by_title;
-    for (const KnownBug* bug : bugs) by_title.emplace(bug->title, bug);
-    BugSighting& sighting =
-        sightings_[by_title.size() == 1 ? bugs[0]->title : common_name(failed.finding)];
-    sighting.bugs.merge(by_title);
-    add_to(sighting, failed);
-    return sighting;
-}
-
-bool BugList::excuses(const FailedRun& failed, const std::function<bool()>& is_of_upgrade) {
+std::optional<BugMatch> BugList::match(const FailedRun& failed,
+                                       const std::function<bool()>& is_of_upgrade) {
     if (std::exchange(latest_run_, failed.run) != failed.run) earlier_in_run_.clear();
-    for (const auto& [bug, sighting] : earlier_in_run_) {
-        if (!may_come_later(failed.pattern, bug->cause)) continue;
-        add_to(*sighting, failed);
-        return true;
-    }
+    for (const auto& [bug, earlier] : earlier_in_run_)
+        if (may_come_later(failed.pattern, bug->cause))
+            return BugMatch{earlier.name, earlier.bugs, !bug->is_bundled()};
     Bugs bugs = fitting(failed.pattern);
-    if (bugs.empty() || (failed.is_drawn && too_frequent(bugs) != nullptr)) return false;
+    if (bugs.empty() || (failed.is_drawn && too_frequent(bugs) != nullptr)) return std::nullopt;
     if (is_of_upgrade())
         std::erase_if(bugs,
                       [](const KnownBug* bug) { return !bug->cause.needs.contains("upgrade"); });
-    if (bugs.empty()) return false;
-    BugSighting& sighting = add_sighting(failed, bugs);
-    for (const KnownBug* bug : bugs) earlier_in_run_.emplace_back(bug, &sighting);
-    return true;
+    if (bugs.empty()) return std::nullopt;
+    const BugMatch found = match_of(failed, bugs);
+    for (const KnownBug* bug : bugs) earlier_in_run_.emplace_back(bug, found);
+    return found;
+}
+
+void BugList::add_sighting(const FailedRun& failed, const BugMatch& match) {
+    BugSighting& sighting = sightings_[match.name];
+    sighting.bugs.insert(match.bugs.begin(), match.bugs.end());
+    sighting.examples.try_emplace(failed.finding.id, failed);
+    sighting.ids.merge(ids_of(failed));
+    if (std::exchange(sighting.last_run, failed.run) != failed.run) sighting.runs += failed.count;
 }
 
 void BugList::note(const FailedRun& failed) {
-    if (const Bugs bugs = fitting(failed.pattern); !bugs.empty()) add_sighting(failed, bugs);
+    if (const Bugs bugs = fitting(failed.pattern); !bugs.empty())
+        add_sighting(failed, match_of(failed, bugs));
 }
 
 std::string BugList::why_not_excused(const FailurePattern& pattern) const {

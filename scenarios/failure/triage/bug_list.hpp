@@ -2,6 +2,9 @@
 //
 // Unlike a kept failure, a listed bug isn't rerun, and several may fit one failure: three bugs of
 // hashicorp/raft end in a stale read. So a failure gets a bug's name only if no other one fits.
+//
+// A bug that the user has listed is consent, and excuses what fits it. A bundled one only names a
+// failure, which the library's release then has to reproduce (base_rules.cpp).
 #pragma once
 
 #include <cstdint>
@@ -18,6 +21,13 @@
 namespace whitewater::scenarios {
 
 using BugsByTitle = std::map<std::string, const KnownBug*>;  // a bug may have two scenarios
+
+// The listed bugs that fit a failure.
+struct BugMatch {
+    std::string name{};  // the bug's title or, if several fit, the failure's common name
+    BugsByTitle bugs{};
+    bool is_consent = false;  // one of them isn't bundled
+};
 
 // The runs that fit one bug of the list, or that look alike and fit several.
 struct BugSighting {
@@ -38,15 +48,18 @@ class BugList {
     void count_random_run(const std::vector<FailedRun>& failures);
     // Returns true if a bug fits a failure of a random run, and none that fits is too frequent.
     bool fits(const FailurePattern& pattern) const;
-    // Returns true, and notes a sighting, if the list excuses the failure: a bug fits it, or lists
-    // it as a later failure and has excused an earlier one of this run. A bug of one version covers
-    // no failure for which `is_of_upgrade` returns true. REQUIRES: a run's failures come in their
-    // order.
-    bool excuses(const FailedRun& failed, const std::function<bool()>& is_of_upgrade);
-    // Notes a sighting if a bug fits the failure, without excusing it.
+    // Returns the bugs that fit the failure, or else the one that lists it as a later failure and
+    // has matched an earlier one of this run. Returns nullopt if there is none, or if one has
+    // become too frequent. A bug of one version covers no failure for which `is_of_upgrade` returns
+    // true. REQUIRES: a run's failures come in their order.
+    std::optional<BugMatch> match(const FailedRun& failed,
+                                  const std::function<bool()>& is_of_upgrade);
+    // Counts the failure for these bugs. REQUIRES: the failures of one run come together.
+    void add_sighting(const FailedRun& failed, const BugMatch& match);
+    // Adds a sighting if a bug fits the failure, however frequent that is.
     void note(const FailedRun& failed);
 
-    // By the bug's title or, if several fit, by the failure's common name, such as "stall".
+    // By BugMatch::name.
     const std::map<std::string, BugSighting>& sightings() const { return sightings_; }
     // Returns the share of the random runs that fit each bug, by the bug's name.
     std::map<std::string, Rate> rates() const;
@@ -59,15 +72,14 @@ class BugList {
     Bugs fitting(const FailurePattern& pattern) const;
     Rate rate_of(const KnownBug& bug) const;
     const KnownBug* too_frequent(const Bugs& bugs) const;
-    BugSighting& add_sighting(const FailedRun& failed, const Bugs& bugs);
 
     std::vector<KnownBug> bugs_;
     std::map<std::string, BugSighting> sightings_;
     std::uint64_t random_runs_ = 0;
     std::map<std::string, std::uint64_t> random_runs_of_bug_;  // by its name
-    // The bugs that have excused a failure of the latest run, and the sighting of each.
+    // The bugs that have matched a failure of the latest run, each with that match.
     RunId latest_run_{};
-    std::vector<std::pair<const KnownBug*, BugSighting*>> earlier_in_run_;
+    std::vector<std::pair<const KnownBug*, BugMatch>> earlier_in_run_;
 };
 
 }  // namespace whitewater::scenarios

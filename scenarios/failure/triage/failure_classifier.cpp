@@ -29,14 +29,14 @@ void list_rest_under(std::size_t position, std::vector<FailedRun>& failures) {
 
 FailureClassifier::FailureClassifier(Variants& variants) : variants_(variants) {
     if (const std::optional<BaseVariants> both = variants.for_base())
-        base_.emplace(WithBase{.comparison = {both->change, both->base, both->budget},
-                               .effects = {both->change, both->base},
-                               .budget = both->budget});
+        base_.emplace(WithBase{*both});
 }
 
 void FailureClassifier::add(const FinishedRun& run, Receiver& receiver) {
-    HeldRun held{without_known(run)};
-    if (base_) add_suspects(run, held.run.failures);
+    BugMatches bundled;
+    HeldRun held{without_known(run, bundled)};
+    if (!base_) open_release_for(held.run.failures);
+    if (base_) add_suspects(run, held.run.failures, bundled);
     pass_on(held, receiver);
     if (!held.run.failures.empty()) held_.push_back(std::move(held));
     if (!base_ || !is_batch_due()) return;
@@ -51,9 +51,8 @@ void FailureClassifier::finish(Receiver& receiver) {
     repeat_with_base();
     receiver.save_progress();
     decide_rest();
-    is_finished_ = true;
-    pass_on_held_runs(receiver);
-    find_effects();
+    end_comparison(receiver);
+    if (!base_->is_release) find_effects();
 }
 
 void FailureClassifier::stop(Receiver& receiver) {
@@ -64,15 +63,22 @@ void FailureClassifier::stop(Receiver& receiver) {
         suspect.was_skipped =
             suspect.attribution == Attribution::unattributed && suspect.can_be_compared;
     }
+    end_comparison(receiver);
+}
+
+void FailureClassifier::end_comparison(Receiver& receiver) {
     is_finished_ = true;
+    for (const auto& [key, compared] : compared_)
+        if (compared.bugs && compared.suspect.attribution != Attribution::is_new)
+            listed_bugs_.add_sighting(compared.failure, *compared.bugs);
     pass_on_held_runs(receiver);
 }
 
 // Counts each of the run's failures for the kept failure with the same cause, if there is one. If
 // that has a [[known]] entry, the failure becomes an exemption. Otherwise it still fails the run,
 // because a bug that was kept as fixed is back. Only a failure that no kept one owns may be a
-// listed bug.
-ClassifiedRun FailureClassifier::without_known(const FinishedRun& run) {
+// listed bug. If only bundled bugs fit it, it stays, and `bundled` gets those.
+ClassifiedRun FailureClassifier::without_known(const FinishedRun& run, BugMatches& bundled) {
     if (run.is_of_search) {
         known_.count_random_run();
         listed_bugs_.count_random_run(run.failures);
@@ -90,13 +96,16 @@ ClassifiedRun FailureClassifier::without_known(const FinishedRun& run) {
         if (owner == nullptr) owner = known_.owner_of(failed, run.scenario, is_of_upgrade);
         failed.is_kept = owner != nullptr;
         if (failed.is_kept) known_.count_for(*owner, failed, run.number);
+        const auto bugs = failed.is_kept ? std::nullopt : listed_bugs_.match(failed, is_of_upgrade);
         if (failed.is_kept && owner->entry) {
             earlier_owners.insert(owner->folder);
             excuse(exemption_for(failed.finding, *owner), "the known failure " + owner->folder);
-        } else if (!failed.is_kept && !base_ && listed_bugs_.excuses(failed, is_of_upgrade)) {
+        } else if (bugs && bugs->is_consent) {
+            listed_bugs_.add_sighting(failed, *bugs);
             excuse({"kept.known_bug", failed.finding.id, "it fits a bug that known-bugs lists"},
                    "a known bug");
         } else {
+            if (bugs) bundled.emplace(failed.pattern.symptom, *bugs);
             rest.failures.push_back(std::move(failed));
         }
     }

@@ -4,7 +4,8 @@
 // in this scenario (trial_outcome.hpp)? The classifications are rules over the answers:
 //
 //     known                              known_causes.hpp; without a base, also bug_list.hpp
-//     new, old, or unattributed          base_rules.cpp; without a base, all others are new
+//     new, old, or unattributed          base_rules.cpp; without a base or a release that stands in
+//                                        for one, all others are new
 //     fixed                              change_effects.hpp
 //     of the upgrade, or of one version  upgrade_rules.cpp; that labels a failure, and excuses none
 //
@@ -63,6 +64,7 @@ struct ClassifiedRun {
 struct SuspectedFailure {
     FailedRun failure;
     Suspect suspect;
+    std::optional<BugMatch> bugs{};  // the bundled ones that fit it
 };
 
 class FailureClassifier {
@@ -119,7 +121,15 @@ class FailureClassifier {
     const std::map<FailureKey, SuspectedFailure>& compared() const { return compared_; }
     // Returns the verdict so far. REQUIRES: the failure was added, and isn't known.
     Attribution attribution_of(const FailedRun& failed) const;
-    // REQUIRES, for these two: there is a base.
+    // Returns true if the failure isn't new so far, but nothing explains it either.
+    static bool is_unexplained(const SuspectedFailure& compared) {
+        return compared.suspect.attribution == Attribution::unattributed && !compared.bugs;
+    }
+    // Returns why the failures that stay unattributed can't pass, to follow the word "because", or
+    // an empty string. `has_known` says whether the test has met a known failure.
+    std::string objection_to_unattributed(bool has_known) const;
+    bool has_unattributed() const;
+    // REQUIRES, for these two: there is a base, or a failure was compared with the release.
     const ChangeEffects& effects() const { return base_->effects; }
     double progress() const;  // about how much of the budget is used, from 0 to 1
 
@@ -130,9 +140,10 @@ class FailureClassifier {
         bool is_counted = false;  // because another of its failures was new
     };
     struct WithBase {
-        VersionComparison comparison;
-        ChangeEffects effects;
-        std::uint64_t budget = 0;
+        BaseVariants versions;
+        bool is_release = false;
+        VersionComparison comparison{versions.change, versions.base, versions.budget};
+        ChangeEffects effects{versions.change, versions.base};
         std::vector<Suspect*> waiting{};  // for the base to repeat their runs
         std::uint64_t runs_waited = 0;    // since the first of those came
         std::set<std::string> seen_ids{};
@@ -142,13 +153,17 @@ class FailureClassifier {
     static FailureKey key_of(const FailedRun& failed) {
         return {failed.run, failed.pattern.symptom};
     }
-    ClassifiedRun without_known(const FinishedRun& run);
+    using BugMatches = std::map<std::string, BugMatch>;  // by the symptoms of a run's failures
+    ClassifiedRun without_known(const FinishedRun& run, BugMatches& bundled);
+    void end_comparison(Receiver& receiver);
     void pass_on(HeldRun& held, Receiver& receiver) const;
     void pass_on_held_runs(Receiver& receiver);
 
     // In base_rules.cpp
     bool needs_comparison(const FailedRun& failed) const;
-    void add_suspects(const FinishedRun& run, const std::vector<FailedRun>& failures);
+    void open_release_for(const std::vector<FailedRun>& failures);
+    void add_suspects(const FinishedRun& run, const std::vector<FailedRun>& failures,
+                      const BugMatches& bundled);
     bool is_batch_due() const;
     void repeat_with_base();
     void decide_rest();
@@ -171,6 +186,7 @@ class FailureClassifier {
     std::map<FailureKey, SuspectedFailure> compared_;
     std::map<FailureKey, UpgradeVerdict> upgrade_verdicts_;
     std::list<HeldRun> held_;
+    bool has_asked_for_release_ = false;
     bool is_finished_ = false;
 };
 

@@ -27,7 +27,6 @@ void KnownCauses::add(const KeptFailure& kept, const KeptExample& example,
 }
 
 void KnownCauses::add_untried(const KeptFailure& kept, const KeptExample& example) {
-    if (!kept.entry) return;
     status_of(kept).is_gone = false;
     if (example.cause) add_cause(kept, *example.cause);
 }

@@ -37,8 +37,8 @@ class KnownCauses {
     // Notes how the rerun of an example has ended. If it no longer fails, other runs with its cause
     // aren't known. `kept` must outlive this object.
     void add(const KeptFailure& kept, const KeptExample& example, const RetryResult& rerun);
-    // Notes an example that can't be rerun. Nothing shows that it is gone, so its saved cause stays
-    // known. `kept` must outlive this object.
+    // Notes a known example that can't be rerun. Nothing shows that it is gone, so its saved cause
+    // stays known. `kept` must outlive this object.
     void add_untried(const KeptFailure& kept, const KeptExample& example);
     // Counts a run of the search, whether it has failed or not.
     void count_random_run() { ++random_runs_; }

@@ -34,9 +34,10 @@ bool FailureClassifier::has_slipped(const FailedRun& failed, const Shrunk& shrun
                           .known = failed.behind,
                           .events = shrunk.events,
                           .scenario = print(shrunk.scenario)};
-    if (const auto both = is_new ? variants_.for_base() : std::nullopt) {
+    if (is_new) {
+        const BaseVariants& both = base_->versions;
         Suspect with_base = shorter;
-        VersionComparison comparison(both->change, both->base, brief_share_of(both->budget));
+        VersionComparison comparison(both.change, both.base, brief_share_of(both.budget));
         comparison.add({&with_base});
         comparison.decide_rest();
         if (with_base.attribution == Attribution::old) return true;

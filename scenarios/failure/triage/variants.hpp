@@ -36,8 +36,11 @@ class Variants {
   public:
     virtual ~Variants() = default;
 
-    // Returns nullopt if there is no base.
+    // Returns nullopt if there is no base. REQUIRES: this is the first call.
     virtual std::optional<BaseVariants> for_base() = 0;
+    // Builds the release that stands in for a base. Returns nullopt if there is none, or if it
+    // can't be built. REQUIRES: there is no base, and this is the first call.
+    virtual std::optional<BaseVariants> for_release() { return std::nullopt; }
     // Returns nullopt if the failure's run has only one version. A kept failure may have another
     // old version than the search, so each failure gets its own variants.
     virtual std::optional<UpgradeVariants> for_upgrade(const FailedRun& failed) = 0;

@@ -15,7 +15,8 @@ WorkerVariants::Setup Pipeline::setup_of_variants() {
     return {.original_of = [this](const RunId& run) { return source_.original(run); },
             .options = options_.simulation,
             .effort = options_.saving.has_causes ? brief : thorough,
-            .show_comparison = [this] { options_.show_comparison(classifier_.progress()); }};
+            .show_comparison = [this] { options_.show_comparison(classifier_.progress()); },
+            .open_release = options_.open_release};
 }
 
 void Pipeline::count(RunRecord record) {

@@ -23,6 +23,7 @@ struct PipelineOptions {
     SimulationOptions simulation{};  // for trials; it has the base, if any
     // Gets the share of the comparison with the base that is done.
     std::function<void(double)> show_comparison{};
+    ReleaseOpener open_release{};  // empty unless a release stands in for the base
     // For `test`. The log doesn't say whether a failure is new, so Plan::ends_at_failure can't stop
     // it.
     bool fails_fast = false;

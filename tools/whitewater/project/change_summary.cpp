@@ -29,13 +29,14 @@ void ChangeSummary::add_scenario_file(const RunId& run, ListedFailure& entry) co
 // notes. A failure that needed no comparison gets no such note.
 void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const {
     entry.status = ListedFailure::Status::is_new;
-    add_scenario_file(example.run, entry);
+    if (plan_.options.base) add_scenario_file(example.run, entry);
     const std::string& symptom = example.pattern.symptom;
     const auto compared = classifier_.compared().find({example.run, symptom});
     if (compared == classifier_.compared().end()) return;
     const Suspect& suspect = compared->second.suspect;
     const std::string opening = suspect.is_consequence ? "It leads to " + suspect.id + ". " : "";
-    std::vector<std::string> notes{opening + evidence_for(suspect)};
+    std::vector<std::string> notes{opening +
+                                   evidence_for(suspect, "the change", plan_.name_of_base())};
     // Say a fix lets a leader accept writes again, and those writes now meet an old race.
     const auto is_old_one_like_it = [&suspect](const auto& keyed) {
         const Suspect& other = keyed.second.suspect;
@@ -43,16 +44,17 @@ void ChangeSummary::explain_new(const scenarios::FailedRun& example, ListedFailu
     };
     if (std::any_of(classifier_.compared().begin(), classifier_.compared().end(),
                     is_old_one_like_it))
-        notes.emplace_back(
-            "The base fails like this in other runs, so the change may only expose a pre-existing "
-            "bug.");
+        notes.push_back(
+            fmt::format("The change may only expose a pre-existing bug, because {} fails like this "
+                        "in other runs.",
+                        plan_.name_of_base()));
     entry.notes.insert(entry.notes.begin(), notes.begin(), notes.end());
 }
 
 std::vector<ListedFailure> ChangeSummary::list_excused() {
     std::map<std::pair<Attribution, std::string>, Alike> groups;
     for (const auto& [key, compared] : classifier_.compared())
-        if (compared.suspect.attribution != Attribution::is_new)
+        if (compared.suspect.attribution != Attribution::is_new && !compared.bugs)
             groups[{compared.suspect.attribution, compared.failure.finding.id}].push_back(
                 &compared);
     std::vector<ListedFailure> entries;
@@ -69,7 +71,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
     const auto rank = [](const SuspectedFailure* compared) {
         return std::pair(urgency_of(compared->failure.finding), -compared->suspect.pairs.score());
     };
-    const auto& [example, suspect] = **std::min_element(
+    const auto& [example, suspect, bugs] = **std::min_element(
         failures.begin(), failures.end(), [&](auto* a, auto* b) { return rank(a) < rank(b); });
     ListedFailure entry{.status = ListedFailure::Status::old,
                         .finding = example.finding,
@@ -87,10 +89,25 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
 
     entry.status = ListedFailure::Status::unattributed;
     entry.folder = pipeline_.store().save_suspect(example);
-    entry.notes = {evidence_for(suspect),
-                   fmt::format("whitewater replay {} --base {}", shell_word(entry.folder),
-                               shell_word(plan_.base.name))};
+    entry.notes = {evidence_for(suspect, "the change", plan_.name_of_base()),
+                   fmt::format("whitewater replay {}{} --base {}", shell_word(entry.folder),
+                               plan_.options.replay_option, shell_word(plan_.base.name))};
     return entry;
+}
+
+std::optional<scenarios::Finding> ChangeSummary::objection_to_inconclusive() const {
+    if (plan_.options.is_interrupted() || !classifier_.has_unattributed()) return std::nullopt;
+    const auto& exemptions = summary_.total().exemptions;
+    const bool has_known = std::any_of(exemptions.begin(), exemptions.end(), [](const auto& keyed) {
+        return starts_with_any(keyed.first, {"known.", "kept."});
+    });
+    const std::string reason = plan_.fails_unattributed
+                                   ? "--fail-unattributed is set"
+                                   : classifier_.objection_to_unattributed(has_known);
+    if (reason.empty()) return std::nullopt;
+    return scenarios::make_finding(
+        scenarios::Verdict::undecided, "campaign.unattributed",
+        fmt::format("a failure is inconclusive, and doesn't pass because {}", reason));
 }
 
 // Returns how many failed runs the base has repeated, and how many of them went differently.
@@ -144,7 +161,7 @@ bool ChangeSummary::has_failure_like(const std::string& id) const {
 std::set<std::string> ChangeSummary::likely_harm() const {
     std::set<std::string> harm;
     for (const auto& [key, compared] : classifier_.compared()) {
-        const auto& [failure, suspect] = compared;
+        const auto& [failure, suspect, bugs] = compared;
         if (suspect.attribution != Attribution::unattributed) continue;
         // If the base can't run the scenario at all, no comparison can clear the change.
         if (suspect.can_be_compared && !suspect.looks_new) continue;

@@ -11,14 +11,18 @@ namespace whitewater::tools {
 
 class ChangeSummary {
   public:
-    // Both arguments must outlive this object. REQUIRES: the test has a base, and has run.
+    // Both arguments must outlive this object. REQUIRES: the test has run.
     ChangeSummary(const TestPlan& plan, Pipeline& pipeline) : plan_(plan), pipeline_(pipeline) {}
 
     // Adds to the entry of a new failure why it is new.
     void explain_new(const scenarios::FailedRun& example, ListedFailure& entry) const;
-    // Returns the entries for the failures that are old, or may be. Saves the latter.
+    // Returns the entries for the failures that are old, or may be, unless a listed bug names them.
+    // Saves those that may be.
     std::vector<ListedFailure> list_excused();
-    // Adds what the change has fixed and altered. REQUIRES: the digest has its totals.
+    // Returns a finding if the inconclusive failures keep the test from passing.
+    std::optional<scenarios::Finding> objection_to_inconclusive() const;
+    // Adds what the change has fixed and altered. REQUIRES: there is a base, and the digest has its
+    // totals.
     void add_effects(Digest& digest) const;
 
   private:

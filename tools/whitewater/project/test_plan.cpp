@@ -48,7 +48,7 @@ class TestPlanner {
                                 &TestPlanner::read_kept_and_baseline, &TestPlanner::read_known_bugs,
                                 &TestPlanner::open_raft, &TestPlanner::check_with_raft,
                                 &TestPlanner::open_old_versions, &TestPlanner::read_scenarios,
-                                &TestPlanner::read_base})
+                                &TestPlanner::read_base, &TestPlanner::choose_release})
             if (errors_.empty()) (this->*step)();
         return errors_;
     }
@@ -182,6 +182,27 @@ class TestPlanner {
 
     bool has_base() const { return base_ && base_.text != no_base; }
 
+    // Returns the folders of the bundled bugs, such as "@upstream/etcd".
+    std::set<std::string> listed_libraries() const {
+        std::set<std::string> folders;
+        for (const scenarios::KnownBug& bug : plan_.known_bugs)
+            if (bug.is_bundled()) folders.insert(std::filesystem::path(bug.name).parent_path());
+        return folders;
+    }
+
+    // A whole server may list the bugs of its Raft library, too, but only one release can stand in.
+    void choose_release() {
+        const std::set<std::string> folders = listed_libraries();
+        if (folders.empty() || plan_.options.guest == nullptr) return;
+        const std::string own = upstream_of(plan_.options.guest->raft().adapter().name());
+        const std::filesystem::path folder = folders.contains(own) ? own : *folders.begin();
+        plan_.release = "@" + folder.filename().string();
+        if (const auto manifest = checked(manifest_of(plan_.release), project_.known_bugs.front()))
+            plan_.base = {.guest = nullptr,
+                          .name = manifest->version,
+                          .title = manifest->library + " " + manifest->version};
+    }
+
     std::vector<scenarios::KeptExample> kept_upgrades() const {
         std::vector<scenarios::KeptExample> examples;
         for (const scenarios::KeptFailure& kept : plan_.kept)
@@ -191,7 +212,8 @@ class TestPlanner {
     }
 
     void open_raft() {
-        if (has_base() || old_version_ || !kept_upgrades().empty()) Guest::keep_versions_apart();
+        if (has_base() || !listed_libraries().empty() || old_version_ || !kept_upgrades().empty())
+            Guest::keep_versions_apart();
         take_errors_of_build("the change", open_raft_of(project_, parsed_, plan_.options));
     }
 
@@ -233,6 +255,8 @@ class TestPlanner {
         for (Diagnostic& error : errors)
             if (error.place.file == "--upgrade-from") error = old_version_.mistake(error.message);
         take_errors_of_build("the old version", errors);
+        plan_.options.project = std::make_shared<const Project>(project_);
+        note_chosen_raft(parsed_, plan_.options);
     }
 
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {

@@ -36,10 +36,15 @@ struct TestPlan {
     bool is_resumed = false;
     bool fails_fast = false;
 
-    // These describe `options.base`, the version to compare with, if there is one.
+    // Without a base: the bundled adapter, such as "@etcd", whose bugs the project lists. Its
+    // release then stands in for a base.
+    std::string release;
+    // These describe `options.base`, the version to compare with, or else that release.
     Base base;
     bool fails_unattributed = false;
     bool counts_statements = false;  // to name the changed functions that no run has reached
+
+    const char* name_of_base() const { return release.empty() ? "the base" : "the release"; }
 };
 
 // Reads all files, builds the adapter, and opens it. Returns the exit code if that fails.

@@ -39,41 +39,37 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
                     std::vector<ListedFailure>& entries) {
     const scenarios::KnownCauses& known = pipeline.classifier().known();
     const scenarios::BugList& listed_bugs = pipeline.classifier().listed_bugs();
+    ChangeSummary change(plan, pipeline);
     for (std::size_t i = 0; i < causes.size(); ++i) {
         const scenarios::FailedRun& example = *causes[i].example;
         std::vector<std::string>& notes = entries[i].notes;
         std::string difference = known.difference_from_kept(example.pattern);
         if (difference.empty()) difference = listed_bugs.why_not_excused(example.pattern);
         if (!difference.empty()) notes.insert(notes.begin(), difference);
-        if (plan.options.base) ChangeSummary(plan, pipeline).explain_new(example, entries[i]);
+        change.explain_new(example, entries[i]);
     }
     for (const ListedFailure& entry : listed_kept(known, pipeline.summary().plan()))
         entries.push_back(entry);
     for (const ListedFailure& entry : listed_sightings(listed_bugs, pipeline.summary()))
         entries.push_back(entry);
-    if (!plan.options.base) return;
-    for (const ListedFailure& entry : ChangeSummary(plan, pipeline).list_excused())
-        entries.push_back(entry);
-    const auto is_inconclusive = [](const auto& keyed) {
-        const scenarios::Suspect& suspect = keyed.second.suspect;
-        return suspect.attribution == scenarios::Attribution::unattributed && !suspect.was_skipped;
-    };
-    const auto& compared = pipeline.classifier().compared();
-    if (plan.fails_unattributed && std::any_of(compared.begin(), compared.end(), is_inconclusive))
-        pipeline.summary().add_problem(scenarios::make_finding(
-            scenarios::Verdict::undecided, "campaign.unattributed",
-            "a comparison with the base was inconclusive, and --fail-unattributed is set"));
+    for (const ListedFailure& entry : change.list_excused()) entries.push_back(entry);
+    if (const auto objection = change.objection_to_inconclusive())
+        pipeline.summary().add_problem(*objection);
 }
 
 // Suggests --base after a test without one has failed. A later Whitewater searches harder, and
 // finds old bugs in a project that was green. But a nightly search is meant to find those, and a
-// student has to fix them all.
-void suggest_base(const TestPlan& plan, const Summary& summary, Digest& digest) {
+// student has to fix them all. A fork that is far from its release has many failures that are new
+// only against that.
+void suggest_base(const TestPlan& plan, Digest& digest) {
     const Guest* guest = plan.options.guest.get();
-    if (summary.total().failed == 0 || guest == nullptr || plan.has_fresh_seeds) return;
-    if (scenarios::is_course_lab(guest->raft())) return;
-    digest.reminders.emplace_back(
-        "to fail only on what a change introduces, add a base, such as --base HEAD^");
+    const auto needs_attention = [](const ListedFailure& failure) {
+        return failure.runs > 0 && failure.needs_attention();
+    };
+    if (std::none_of(digest.failures.begin(), digest.failures.end(), needs_attention)) return;
+    if (guest == nullptr || plan.has_fresh_seeds || scenarios::is_course_lab(guest->raft())) return;
+    (plan.release.empty() ? digest.reminders : digest.notes)
+        .emplace_back("to fail only on what a change introduces, add a base, such as --base HEAD^");
 }
 
 // Adds the reason and the link from whitewater.toml to each failure that is known by its ID.
@@ -130,7 +126,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
     digest.next += step;
     digest.title = title_of_test(plan);
     const std::string compared =
-        plan.options.base == nullptr
+        plan.options.base == nullptr && counts[Status::unattributed] + counts[Status::old] == 0
             ? ""
             : fmt::format("{} inconclusive, {} pre-existing, ", counts[Status::unattributed],
                           counts[Status::old]);
@@ -147,8 +143,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
 }  // namespace
 
 // Runs the test, sorts its failures into new, old, known, and gone, and prints and saves the
-// summary. Returns the exit code. Old and known failures don't fail the test, and unattributed ones
-// do only with --fail-unattributed.
+// summary. Returns the exit code.
 int run_test(const TestPlan& plan, CampaignFolder& folder) {
     // Print random seeds first, so that even the log of a killed CI job has them.
     if (plan.has_fresh_seeds && plan.searches)
@@ -184,7 +179,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     if (plan.options.base)
         ChangeSummary(plan, pipeline).add_effects(digest);
     else
-        suggest_base(plan, pipeline.summary(), digest);
+        suggest_base(plan, digest);
     write_file(folder.report_file(), to_text(digest, Length::complete));
     const int code = pipeline.finish(digest, plan.options);
     // Delete the log of a finished test. We can't tell whether the code behind --raft-command has

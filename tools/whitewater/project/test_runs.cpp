@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "scenarios/runner/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/campaign/search.hpp"
@@ -66,6 +67,7 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
                  .simulation = plan.options,
                  .show_comparison =
                      [this](double done) { show_progress(done, "comparing with the base"); },
+                 .open_release = [this] { return open_release(); },
                  .fails_fast = plan.fails_fast}) {
     pipeline_.classifier().listed_bugs() = scenarios::BugList(plan.known_bugs);
 }
@@ -111,8 +113,13 @@ std::optional<int> TestRuns::run_all() {
     if (test_.searches && goes_on())
         if (const auto code = search.run(search_.task(), count_advice)) return code;
     has_stopped_early_ = pipeline_.has_failed_fast();
-    if (test_.options.base) finish_comparison();
+    if (test_.options.base || !pipeline_.classifier().compared().empty()) finish_comparison();
+    if (missing_release_) pipeline_.summary().add_problem(*missing_release_);
     pipeline_.line().clear();
+    // These come last, or --fail-fast would stop at them. If a new failure has ended those runs,
+    // the test has its reason to fail.
+    for (const scenarios::Finding& doubt : doubts_)
+        if (pipeline_.summary().total().failed == 0) pipeline_.summary().add_problem(doubt);
     if (is_interrupted())
         pipeline_.summary().note_early_end(scenarios::Verdict::interrupted,
                                            "the test was interrupted");
@@ -121,15 +128,21 @@ std::optional<int> TestRuns::run_all() {
     return std::nullopt;
 }
 
-// A known failure must not become new only because a squash has removed its old version.
+// A known failure must not become new only because a squash has removed its old version. But a
+// regression test that can't run hasn't passed.
 void TestRuns::add_untried_kept() {
     for (const KeptFailure& untried : test_.untried_kept) {
         // If it has other examples that can run, they all share one entry of the summary.
         const KeptFailure* owner = &untried;
         for (const KeptFailure& kept : test_.kept)
             if (kept.folder == untried.folder) owner = &kept;
-        for (const KeptExample& example : untried.examples)
-            pipeline_.classifier().known().add_untried(*owner, example);
+        for (const KeptExample& example : untried.examples) {
+            if (untried.entry)
+                pipeline_.classifier().known().add_untried(*owner, example);
+            else
+                doubts_.push_back(scenarios::undecided_regression(
+                    example.folder, "its old version can't be opened"));
+        }
     }
 }
 
@@ -146,6 +159,8 @@ void TestRuns::retry_kept() {
             const scenarios::RetryResult trial = retry(i, example);
             if (is_interrupted()) break;
             pipeline_.classifier().known().add(kept, example, trial);
+            if (const auto doubt = doubt_about(example, trial); doubt && !kept.entry)
+                doubts_.push_back(*doubt);
             for (const auto& rerun : trial.runs)
                 runs.emplace_back(first_kept_ + i, &example, rerun);
             // The failure is back, and no [[known]] entry excuses it, so tell the user at once.
@@ -233,9 +248,31 @@ void TestRuns::run_scenarios() {
     run_campaign(request, test_.options, summary.times());
 }
 
+// The release comes from the registry or the installed package. A tag of that name in the user's
+// repository may have their own changes. Without the release, the test still saves its failures, so
+// that the user can keep them.
+std::shared_ptr<Guest> TestRuns::open_release() {
+    if (test_.release.empty()) return nullptr;
+    pipeline_.line().clear();
+    Result<std::shared_ptr<Guest>> release = Guest::build(test_.release, {}, test_.options.terms);
+    if (release) release = release.value()->upgraded_like(*test_.options.guest);
+    if (release) return release.value();
+    if (test_.options.is_interrupted()) return nullptr;
+    missing_release_ = scenarios::make_finding(
+        scenarios::Verdict::usage, "campaign.no_release",
+        fmt::format(
+            "known-bugs excuses only what {} reproduces, and that release doesn't work: {}; "
+            "set `base` in the profile, or accept each failure with 'whitewater keep FOLDER "
+            "--known REASON'",
+            test_.base.title, release.errors().front().message));
+    print_err("{}\n", missing_release_->sentence);
+    return nullptr;
+}
+
 void TestRuns::finish_comparison() {
     pipeline_.line().clear();
-    if (!has_stopped_early_) print_err("comparing with the base {}\n", test_.base.title);
+    if (!has_stopped_early_)
+        print_err("comparing with {} {}\n", test_.name_of_base(), test_.base.title);
     // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
     pipeline_.finish_comparison();

@@ -38,6 +38,7 @@ class TestRuns final : RunSource {
     void retry_kept();
     scenarios::RetryResult retry(std::size_t index, const scenarios::KeptExample& example);
     void run_scenarios();
+    std::shared_ptr<Guest> open_release();
     void finish_comparison();
     void take(const RunId& run, const ScenarioAnswer& answer);
     scenarios::Scenario scenario_of(const RunId& run) const;
@@ -55,6 +56,8 @@ class TestRuns final : RunSource {
     Pipeline pipeline_;
     Baseline advice_;
     bool has_stopped_early_ = false;
+    std::optional<scenarios::Finding> missing_release_;
+    std::vector<scenarios::Finding> doubts_;  // about regression tests that couldn't tell
     // For each rerun of a saved failure: the scenario that ran, and the example that it came from.
     std::map<RunId, std::pair<scenarios::Scenario, const scenarios::KeptExample*>> kept_reruns_;
     Stopwatch watch_;

@@ -62,13 +62,14 @@ struct ListedFailure {
     std::uint64_t later_runs = 0;
     std::vector<std::string> later_ids{};   // of the failures that came after this one
     std::optional<LaterHarm> later_harm{};  // the worst of them, if it is worse than `finding`
-    bool is_of_bug_list = false;  // `known-bugs` excuses it, so a brief summary has only one line
+    bool is_of_bug_list = false;  // `known-bugs` names it, so a brief summary has only one line
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
     // Returns true for a problem of a whole test that consists of failures which are listed, too.
     bool sums_up_others() const {
-        return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known";
+        return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known" ||
+               finding.id == "campaign.few_passed" || finding.id == "campaign.no_release";
     }
 };
 

@@ -6,16 +6,23 @@
 namespace whitewater::tools {
 
 WorkerVariants::WorkerVariants(Setup setup, ProgressLine& line)
-    : setup_(std::move(setup)), line_(line) {
-    const SimulationOptions& options = setup_.options;
-    if (options.base == nullptr) return;
-    change_.emplace(options.guest, setup_.original_of, options, setup_.show_comparison);
-    base_.emplace(options.base, setup_.original_of, options, setup_.show_comparison);
-}
+    : setup_(std::move(setup)), line_(line) {}
 
 std::optional<scenarios::BaseVariants> WorkerVariants::for_base() {
-    if (!base_) return std::nullopt;
-    return scenarios::BaseVariants{*change_, *base_, events_to_compare(*setup_.options.guest)};
+    return compare_with(setup_.options.base);
+}
+
+std::optional<scenarios::BaseVariants> WorkerVariants::for_release() {
+    return setup_.open_release ? compare_with(setup_.open_release()) : std::nullopt;
+}
+
+std::optional<scenarios::BaseVariants> WorkerVariants::compare_with(
+    const std::shared_ptr<Guest>& base) {
+    if (base == nullptr) return std::nullopt;
+    const SimulationOptions& options = setup_.options;
+    change_.emplace(options.guest, setup_.original_of, options, setup_.show_comparison);
+    base_.emplace(base, setup_.original_of, options, setup_.show_comparison);
+    return scenarios::BaseVariants{*change_, *base_, events_to_compare(*options.guest)};
 }
 
 std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(

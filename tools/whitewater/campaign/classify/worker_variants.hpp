@@ -11,6 +11,9 @@
 
 namespace whitewater::tools {
 
+// Builds and opens the release that stands in for a base. Returns null if that fails.
+using ReleaseOpener = std::function<std::shared_ptr<Guest>()>;
+
 class WorkerVariants final : public scenarios::Variants {
   public:
     // A search has many failures of upgrades to compare, so it gives each less time than `run`.
@@ -23,10 +26,12 @@ class WorkerVariants final : public scenarios::Variants {
         SimulationOptions options{};
         Effort effort = Effort::thorough;
         std::function<void()> show_comparison{};
+        ReleaseOpener open_release{};
     };
     WorkerVariants(Setup setup, ProgressLine& line);
 
     std::optional<scenarios::BaseVariants> for_base() override;
+    std::optional<scenarios::BaseVariants> for_release() override;
     std::optional<scenarios::UpgradeVariants> for_upgrade(
         const scenarios::FailedRun& failed) override;
     bool is_interrupted() const override { return setup_.options.is_interrupted(); }
@@ -36,6 +41,8 @@ class WorkerVariants final : public scenarios::Variants {
     void end_workers();
 
   private:
+    std::optional<scenarios::BaseVariants> compare_with(const std::shared_ptr<Guest>& base);
+
     Setup setup_;
     ProgressLine& line_;
     std::optional<Trials> change_;

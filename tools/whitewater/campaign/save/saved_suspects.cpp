@@ -10,12 +10,14 @@ using scenarios::FailedRun;
 // If there is none, the folder goes.
 void FailureStore::update_saved_suspects() {
     const auto is_suspect = [this](const FailedRun& failed) {
-        return campaign_.classifier.attribution_of(failed) == scenarios::Attribution::unattributed;
+        return scenarios::FailureClassifier::is_unexplained(
+            campaign_.classifier.compared().at({failed.run, failed.pattern.symptom}));
     };
     for (const auto& [key, compared] : campaign_.classifier.compared()) {
         const FailedRun& failed = compared.failure;
         // A failure like this one may already have proved new, and then it has its own folder.
-        if (!is_suspect(failed) || names_.has_one_like(failed)) continue;
+        if (!scenarios::FailureClassifier::is_unexplained(compared) || names_.has_one_like(failed))
+            continue;
         const auto saved = saved_suspects_.find(failed.finding.id);
         if (saved != saved_suspects_.end() && is_suspect(saved->second)) continue;
         save_suspect(failed);
