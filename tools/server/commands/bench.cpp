@@ -107,8 +107,8 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     std::vector<Diagnostic> errors;
     if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
     if (parsed.options.count("history") != 0)
-        for (Diagnostic& error :
-             tools::output_errors({}, {{"--history", file_of(parsed, "history")}}))
+        for (Diagnostic& error : tools::output_errors(
+                 {}, {{"--history", file_of(parsed, "history"), tools::FileKind::history}}))
             errors.push_back(std::move(error));
     const auto reads = scenarios::read_ratio(text_of(parsed, "reads"));
     if (reads.value < Ratio{}) errors.push_back(about("--reads", "expected 0% to 100%"));

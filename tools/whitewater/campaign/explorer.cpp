@@ -49,8 +49,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     const SaveOptions saving{.has_fixed_folder_names = true,
                              .is_resumed = folder.has_plan(),
                              .shrinks = options.shrinks};
-    Pipeline pipeline(plan, source,
-                      {saving, PageFile(folder.page_file(), PageFile::Name::by_default), options});
+    Pipeline pipeline(plan, source, {saving, PageFile(folder.page_file()), options});
     Summary& summary = pipeline.summary();
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);

@@ -22,6 +22,7 @@
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
@@ -41,7 +42,7 @@ void write_standard_error(const std::string& trace_file, const std::string& text
     const bool is_file = type == std::filesystem::file_type::regular ||
                          type == std::filesystem::file_type::not_found;
     if (!text.empty() && !trace_file.empty() && trace_file != "-" && is_file)
-        write(trace_file + ".stderr", text, "what the Raft wrote to standard error");
+        write(standard_error_file(trace_file), text, "what the Raft wrote to standard error");
 }
 
 std::string run_text(const Scenario& scenario, const RunResult& result, RunFiles::Rank rank) {

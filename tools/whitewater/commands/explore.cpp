@@ -163,7 +163,7 @@ int explore_command(const Words& words) {
     }
     catch_interrupts();
     CampaignFolder folder(folder_for(parsed));
-    if (const auto error = folder.lock()) return report_errors({*error});
+    if (const auto code = folder.lock()) return *code;
     if (const auto errors = report_file_errors(parsed, folder.own_files()); !errors.empty())
         return report_errors(errors);
     return run_search(plan, runs.value(), folder, options);

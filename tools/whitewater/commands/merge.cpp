@@ -75,6 +75,11 @@ Result<std::vector<std::string>> shards_in(const std::vector<std::string>& paths
     return found.folders;
 }
 
+OutputFile page_of_merge(const Parsed& parsed) {
+    if (parsed.has("html")) return {"--html", text_of(parsed, "html"), FileKind::campaign_page};
+    return {"--html", "whitewater-out/index.html", FileKind::campaign_page, NameSource::derived};
+}
+
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
@@ -84,12 +89,9 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;
     const SearchSource source(first.value(), current_shard, nullptr);
-    PipelineOptions pipeline_options{.saving = {.has_fixed_folder_names = true}};
-    if (const std::string file = text_of(parsed, "html"); file.empty())
-        pipeline_options.page.emplace("whitewater-out/index.html", PageFile::Name::by_default);
-    else
-        pipeline_options.page.emplace(file, PageFile::Name::given);
-    Pipeline pipeline(first.value(), source, pipeline_options);
+    Pipeline pipeline(
+        first.value(), source,
+        {.saving = {.has_fixed_folder_names = true}, .page = PageFile(page_of_merge(parsed).name)});
     Summary& summary = pipeline.summary();
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;
@@ -144,7 +146,8 @@ int merge_command(const std::vector<std::string>& words) {
                     "DIR is a shard's folder, or contains such folders up to four levels deep. The "
                     "search fails if a shard is missing or unfinished.\n"};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
-    const std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "html", "markdown"});
+    std::vector<OutputFile> outputs = outputs_given(parsed, {"junit", "markdown"});
+    outputs.push_back(page_of_merge(parsed));
     const Result<std::vector<std::string>> shards = shards_in(parsed.files);
     if (!shards) return report_errors(shards.errors());
     for (const std::string& path : shards.value())

@@ -153,7 +153,7 @@ int shrink_command(const Words& words) {
     const std::string output = text_of(parsed, "output");
     if (!output.empty())
         if (const auto clashes = output_errors(FailureFolder(parsed.files.front()).originals(),
-                                               {{"--output", output}});
+                                               outputs_given(parsed, {"output"}));
             !clashes.empty())
             return report_errors(clashes);
     Result<FailureFile> file = read_failure(parsed.files.front(), options.setup, seeds);

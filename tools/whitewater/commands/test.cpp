@@ -58,13 +58,12 @@ void enter_project(scenarios::Project& project, Parsed& parsed) {
     print_err("entering {}\n", fs::current_path().string());
 }
 
-// Returns true if the folder has a report or failures that `test` didn't write, or is where
+// Returns true if the folder has failures that `test` didn't write, or is where
 // `whitewater keep` saves failures. A folder that `test` has used has a file .lock.
 bool has_foreign_files(const fs::path& folder) {
     std::error_code ignored;
     return !fs::exists(folder / ".lock", ignored) &&
-           (fs::exists(folder / "report.txt", ignored) ||
-            fs::exists(folder / "failures", ignored) ||
+           (fs::exists(folder / "failures", ignored) ||
             fs::proximate(folder / "failures", ignored) == scenarios::kept_failures_folder);
 }
 
@@ -135,7 +134,7 @@ int test_command(const std::vector<std::string>& words) {
     const bool is_of_explore = CampaignFolder(results, CampaignFolder::Owner::explore).has_plan();
     if (is_of_explore || has_foreign_files(results))
         return report_errors({about(folder.path(), "this folder is in use; name a new one")});
-    if (const auto error = folder.lock()) return report_errors({*error});
+    if (const auto code = folder.lock()) return *code;
     if (const auto errors = errors_in_outputs(parsed, plan); !errors.empty())
         return report_errors(errors);
     if (!resumes) {

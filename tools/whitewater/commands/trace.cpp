@@ -78,8 +78,9 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
     options.size.most_lines = limit_of(parsed, errors);
     if (parsed.has("output")) {
         options.output = text_of(parsed, "output");
-        const auto clashes =
-            output_errors({options.file}, {{"--output", options.output}}, Dash::is_standard_output);
+        OutputFile output{"--output", options.output};
+        if (text_of(parsed, "to") == "history") output.kind = FileKind::history;
+        const auto clashes = output_errors({options.file}, {output}, Dash::is_standard_output);
         errors.insert(errors.end(), clashes.begin(), clashes.end());
         if (options.output == "-") options.output.clear();
     }

@@ -103,7 +103,10 @@ int trace_merge_command(const Words& words) {
     const Result<Words> names = journals_in(parsed.files);
     if (!names) return report_errors(names.errors());
     const std::string output = text_of(parsed, "output");
-    const std::vector<Diagnostic> clashes = output_errors(names.value(), {{"--output", output}});
+    const NameSource source =
+        parsed.options.at("output").defaulted() ? NameSource::derived : NameSource::given;
+    const std::vector<Diagnostic> clashes =
+        output_errors(names.value(), {{"--output", output, FileKind::trace, source}});
     if (!clashes.empty()) return report_errors(clashes);
 
     const Result<MergedTrace> merged = merge_files(names.value());

@@ -34,6 +34,12 @@ std::string page_name(std::string name) {
     return name + ".html";
 }
 
+// Returns the page that --output names, or else the default one for `input`.
+OutputFile page_for(const Parsed& parsed, const std::string& input) {
+    if (parsed.has("output")) return {"--output", text_of(parsed, "output"), FileKind::replay_page};
+    return {input, page_name(input), FileKind::replay_page, NameSource::derived};
+}
+
 void write_page(const std::string& text, const std::string& page) {
     if (page == "-")
         print_bytes(text);
@@ -70,9 +76,10 @@ int view_run(Parsed parsed) {
         return report_errors({about("FILE", "view one scenario at a time")});
     const std::string name =
         parsed.files.empty() ? "seed-" + text_of(parsed, "seed") : parsed.files.front();
-    const std::string page = parsed.has("output") ? text_of(parsed, "output") : page_name(name);
-    if (const auto errors = output_errors(parsed.files, {{"--output", page}}); !errors.empty())
+    const OutputFile output = page_for(parsed, name);
+    if (const auto errors = output_errors(parsed.files, {output}); !errors.empty())
         return report_errors(errors);
+    const std::string& page = output.name;
     parsed.options.try_emplace("html", page, false);
     prefer_project(parsed);
     std::error_code none;
@@ -116,10 +123,8 @@ int view_command(const Words& words) {
             {about("--output",
                    "one page holds only one trace; leave out --output to write a page per trace")});
     std::vector<OutputFile> pages;
-    if (is_named)
-        pages.push_back({"--output", parsed.options["output"].as<std::string>()});
-    else if (parsed.files.empty())
-        pages.push_back({"--output", "whitewater.html"});
+    if (is_named || parsed.files.empty())
+        pages.push_back(page_for(parsed, "whitewater"));
     else
         for (const std::string& file : named) {
             std::error_code none;
@@ -127,7 +132,7 @@ int view_command(const Words& words) {
                 !std::filesystem::is_regular_file(file, none) &&
                 !std::filesystem::is_directory(file, none))
                 return report_errors({about(file, "not a regular file, so name the page with -o")});
-            pages.push_back({file, page_name(file)});
+            pages.push_back(page_for(parsed, file));
         }
     const auto errors = output_errors(parsed.files, pages, Dash::is_standard_output);
     if (!errors.empty()) return report_errors(errors);

@@ -63,7 +63,7 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
       plan_(plan_of_test(plan)),
       pipeline_(plan_, *this,
                 {.saving = {.is_resumed = plan.is_resumed, .shrinks = plan.options.shrinks},
-                 .page = PageFile(folder.page_file(), PageFile::Name::by_default),
+                 .page = PageFile(folder.page_file()),
                  .simulation = plan.options,
                  .show_comparison =
                      [this](double done) { show_progress(done, "comparing with the base"); },

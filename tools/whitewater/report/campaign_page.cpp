@@ -12,6 +12,7 @@
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/report/campaign_lanes.hpp"
 #include "tools/whitewater/report/campaign_style.hpp"
+#include "tools/whitewater/support/file_kind.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
 namespace whitewater::tools {

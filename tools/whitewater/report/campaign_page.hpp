@@ -68,11 +68,6 @@ struct FailureDetails {
     std::string harm{};  // a sentence about what a broken rule leads to
 };
 
-// Every page begins with this text.
-inline constexpr std::string_view start_of_campaign_page =
-    "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
-    "<meta name=\"generator\" content=\"whitewater campaign\">\n";
-
 // Returns less than a million bytes of HTML, which has no scripts and loads nothing. To stay that
 // small, it cuts long texts and lists short, and says so. It asks for the details of a failure only
 // if they fit.

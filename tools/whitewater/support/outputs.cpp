@@ -1,9 +1,10 @@
-// Compares file names by the files that they lead to.
+// Compares each output with the inputs, the other outputs, and the file that it would replace.
 #include "tools/whitewater/support/outputs.hpp"
 
 #include <fmt/format.h>
 
 #include <filesystem>
+#include <optional>
 #include <system_error>
 
 #include "tools/whitewater/support/output/destination.hpp"
@@ -11,6 +12,29 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+// Returns true if writing to this name would lose data. Output to /dev/stdout is appended, even if
+// the shell has redirected it to a file.
+bool has_contents(const std::string& name) {
+    std::error_code none;
+    return fs::is_regular_file(name, none) && !fs::is_empty(name, none) &&
+           descriptor_named(name) < 0;
+}
+
+// Returns why the output must not replace the file that has its name, or nullopt if it may.
+std::optional<std::string> reason_to_keep(const OutputFile& output) {
+    if (!has_contents(output.name)) return std::nullopt;
+    const FileKind found = kind_of_file(output.name);
+    if (found == output.kind && found != FileKind::other) return std::nullopt;
+    if (found == FileKind::scenario) return "looks like a scenario";
+    if (found == FileKind::history) return "looks like a history";
+    if (output.source == NameSource::derived) return "this command didn't write";
+    return std::nullopt;
+}
+
+}  // namespace
 
 bool is_one_file(const std::string& a, const std::string& b) {
     std::error_code none;
@@ -21,9 +45,17 @@ bool is_one_file(const std::string& a, const std::string& b) {
 
 std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options) {
     std::vector<OutputFile> outputs;
-    for (const std::string& name : options)
-        if (parsed.options.count(name) != 0)
-            outputs.push_back({"--" + name, text_of(parsed, name.c_str())});
+    for (const std::string& option : options) {
+        if (parsed.options.count(option) == 0) continue;
+        const std::string name = text_of(parsed, option.c_str());
+        const FileKind kind = option == "output" ? FileKind::scenario : FileKind::other;
+        outputs.push_back({"--" + option, name, kind});
+        // Standard error can hold any text, so only an earlier trace beside it shows that it is
+        // ours.
+        if (option == "trace" && has_contents(standard_error_file(name)) &&
+            !(has_contents(name) && kind_of_file(name) == FileKind::trace))
+            outputs.push_back({"--trace", standard_error_file(name), kind, NameSource::derived});
+    }
     return outputs;
 }
 
@@ -45,11 +77,12 @@ std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<Out
                           "cannot write to standard output; name a file (./- if it is called '-')");
             continue;
         }
+        const std::size_t errors_before = errors.size();
         std::error_code none;
         const fs::path folder = end_of_links(output.name).parent_path();
         if (fs::is_directory(output.name, none))
             add_error(output, fmt::format("cannot write {}: this is a folder", output.name));
-        else if (!fs::is_directory(folder, none))
+        else if (output.source == NameSource::given && !fs::is_directory(folder, none))
             add_error(output, fmt::format("cannot write {}: there is no folder {}", output.name,
                                           folder.string()));
         for (const std::string& input : inputs)
@@ -60,6 +93,11 @@ std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<Out
             if (is_one_file(output.name, outputs[earlier].name))
                 add_error(output, fmt::format("'{}' is already the output of {}", output.name,
                                               outputs[earlier].option));
+        if (errors.size() > errors_before) continue;
+        if (const std::optional<std::string> reason = reason_to_keep(output))
+            add_error(output, fmt::format("this would overwrite '{}', which {}; move that file "
+                                          "away, or choose another name for the output",
+                                          output.name, *reason));
     }
     return errors;
 }

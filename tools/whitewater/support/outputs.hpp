@@ -6,18 +6,30 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
+#include "tools/whitewater/support/file_kind.hpp"
 #include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::tools {
 
-// A file to write, and the option that names it.
+// Whether the user has typed a file's name, or Whitewater has chosen it.
+enum class NameSource : std::uint8_t { given, derived };
+
+// A file to write, and the option or argument that leads to it.
 struct OutputFile {
     std::string option;
     std::string name;
+    FileKind kind = FileKind::other;  // of the new contents
+    NameSource source = NameSource::given;
 };
 
-// Returns the files of those of these options that the command line has.
+// Returns the files of those of these options that the command line has. "output" stands for the
+// scenario that `shrink` writes.
 std::vector<OutputFile> outputs_given(const Parsed& parsed, const Words& options);
+
+// Returns the file in which --trace saves what the Raft wrote to standard error.
+inline std::string standard_error_file(const std::string& trace_file) {
+    return trace_file + ".stderr";
+}
 
 // The meaning of the file name "-".
 enum class Dash : std::uint8_t { is_standard_output, is_refused };
@@ -25,6 +37,11 @@ enum class Dash : std::uint8_t { is_standard_output, is_refused };
 // Returns an error for each output that has an empty name, whose folder doesn't exist, or that is
 // the same file as an input or an earlier output. Recognizes links and different paths to one file.
 // Devices such as terminals may be named twice.
+//
+// It is also an error to replace a foreign file. A file of the output's own kind isn't foreign, and
+// neither is an empty one. Under a derived name, any other file is. Under a given name, only a
+// scenario or a history is: in `run --trace a.scenario b.scenario`, the user forgot the trace's
+// name.
 std::vector<Diagnostic> output_errors(const Words& inputs, const std::vector<OutputFile>& outputs,
                                       Dash dash = Dash::is_refused);
 

@@ -13,6 +13,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
@@ -118,16 +119,33 @@ Result<ShardProgress> CampaignFolder::read_results(
     return progress;
 }
 
+// A report can hold any text, so it counts as ours only in a folder that a campaign has used. Such
+// a folder has a lock file or, if a CI server has copied it without hidden files, a valid plan.
+std::vector<Diagnostic> CampaignFolder::foreign_file_errors() const {
+    std::vector<OutputFile> outputs{
+        {path_, page_file(), FileKind::campaign_page, NameSource::derived}};
+    if (!has(".lock") && !read_plan())
+        for (const std::string& name : own_files())
+            outputs.push_back({path_, name, FileKind::other, NameSource::derived});
+    return output_errors({}, outputs);
+}
+
 // Workers don't inherit this kind of lock, so it ends with the main process.
-std::optional<Diagnostic> CampaignFolder::lock() {
+std::optional<int> CampaignFolder::lock() {
+    if (const auto errors = foreign_file_errors(); !errors.empty()) return report_errors(errors);
     std::error_code problem;
     fs::create_directories(path_, problem);
-    if (problem) return about(path_, "cannot create this folder: " + problem.message());
-    lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
-    if (lock_ < 0) return about(path_, fmt::format("cannot write: {}", std::strerror(errno)));
+    if (problem == std::errc::not_a_directory || problem == std::errc::invalid_argument)
+        return report_errors({about(path_, "cannot create this folder: " + problem.message())});
+    if (!problem) lock_ = ::open(file(".lock").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+    if (lock_ < 0) {
+        const std::string reason = problem ? problem.message() : std::strerror(errno);
+        print_unwritten(fmt::format("cannot write to {}: {}", path_, reason));
+        return 0;  // the lost output sets the exit code
+    }
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
-        return about(path_, "another search is running in this folder");
+        return report_errors({about(path_, "another search is running in this folder")});
     return std::nullopt;
 }
 

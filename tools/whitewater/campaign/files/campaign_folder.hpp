@@ -67,7 +67,9 @@ class CampaignFolder {
                                        const std::function<void(const RunRecord&)>& next);
 
     // Creates the folder if necessary, and keeps other campaigns out until this process ends.
-    std::optional<Diagnostic> lock();
+    // If that fails, or if a campaign would replace a foreign file there, it prints why, and
+    // returns the command's result for final_exit_code().
+    std::optional<int> lock();
     // These remove that file. REQUIRES: lock() has succeeded.
     void forget_plan() const { forget(plan_name_); }
     void forget_results() const { forget(log_name_); }
@@ -79,6 +81,7 @@ class CampaignFolder {
   private:
     static constexpr const char* times_name = "times.json";
 
+    std::vector<Diagnostic> foreign_file_errors() const;
     bool has(const char* name) const;
     void forget(const char* name) const;
     std::string file(const char* name) const;

@@ -159,7 +159,7 @@ void add_unreached_changes(const TestPlan& plan, TestRuns& runs, const CampaignF
                            Digest& digest) {
     if (!plan.base.sources || digest.runs == 0 || plan.options.is_interrupted()) return;
     if (scenarios::is_course_lab(plan.options.guest->raft())) return;  // its builder can't count
-    const fs::path scratch = fs::absolute(folder.path()) / ".coverage";
+    const fs::path scratch = fs::absolute(folder.path()) / ".whitewater-coverage";
     std::string obstacle;
     try {
         obstacle = try_to_add(plan, runs, scratch, digest);

@@ -21,6 +21,7 @@
 #include "tools/whitewater/recordings/histories/trimmed_spaces.hpp"
 #include "tools/whitewater/recordings/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/output/destination.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -222,7 +223,7 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
         return;
     }
     std::error_code error;
-    const bool has_old_file = fs::is_regular_file(file, error);
+    const bool has_old_file = fs::is_regular_file(file, error) && descriptor_named(file) < 0;
     if (has_old_file && !fs::remove(file, error))
         return print_unwritten(
             fmt::format("'{}' holds the linearization of another history and cannot be deleted: {}",

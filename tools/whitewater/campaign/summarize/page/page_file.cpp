@@ -6,7 +6,6 @@
 
 #include "scenarios/failure/report/saved_explanation.hpp"
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -15,14 +14,6 @@ namespace whitewater::tools {
 namespace fs = std::filesystem;
 
 namespace {
-
-bool is_campaign_page(const std::string& file) {
-    constexpr std::uintmax_t largest_page = 1'000'000;
-    std::error_code error;
-    if (fs::file_size(file, error) > largest_page || error) return false;
-    const Result<Bytes> bytes = read_file(file);
-    return bytes && as_text(bytes.value()).starts_with(start_of_campaign_page);
-}
 
 // Returns the path of `file` relative to the page. Like a browser, it doesn't follow symbolic
 // links.
@@ -59,11 +50,8 @@ const FailureDetails& PageFile::details_in(const std::string& folder) {
 
 // Writes the page. Returns what went wrong, or an empty string.
 std::string PageFile::try_to_write(const CampaignPage& page) {
-    if (std::error_code ignored; name_ == Name::by_default) {
-        if (fs::exists(path_, ignored) && !is_campaign_page(path_))
-            return "did not write the search's page, because another file is in " + path_;
-        fs::create_directories(fs::path(path_).parent_path(), ignored);
-    }
+    std::error_code reported_by_commit;
+    fs::create_directories(fs::path(path_).parent_path(), reported_by_commit);
     const std::string html = to_html(
         page,
         [this](const std::string& folder) -> const FailureDetails& { return details_in(folder); });
@@ -74,11 +62,7 @@ std::string PageFile::try_to_write(const CampaignPage& page) {
 
 void PageFile::write(const CampaignPage& page) {
     const std::string before = std::exchange(problem_, try_to_write(page));
-    if (problem_.empty() || problem_ == before) return;
-    if (name_ == Name::given)
-        print_unwritten(problem_);
-    else
-        print_err("whitewater: {}\n", problem_);
+    if (!problem_.empty() && problem_ != before) print_unwritten(problem_);
 }
 
 void PageFile::announce() const {

@@ -1,7 +1,6 @@
 // The file with a campaign's page.
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <string>
 
@@ -11,11 +10,7 @@ namespace whitewater::tools {
 
 class PageFile {
   public:
-    // Whether the user chose the path. A default path replaces only an earlier page of ours, and
-    // failing to write it doesn't change the exit code.
-    enum class Name : std::uint8_t { given, by_default };
-
-    PageFile(std::string path, Name name) : path_(std::move(path)), name_(name) {}
+    explicit PageFile(std::string path) : path_(std::move(path)) {}
 
     // Replaces the file in one step. The first failure is reported on standard error. The folder
     // of a failure is read only once, until forget().
@@ -29,7 +24,6 @@ class PageFile {
     const FailureDetails& details_in(const std::string& folder);
 
     std::string path_;
-    Name name_;
     std::map<std::string, FailureDetails> details_by_folder_;  // by folder
     std::string problem_;  // why the last write() failed; empty if it didn't
 };
