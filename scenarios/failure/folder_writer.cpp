@@ -135,9 +135,12 @@ bool FolderWriter::begin(const FailureFolder& folder, const std::string& scenari
         folder.has(".") ? path : path.parent_path() / ("." + path.filename().string() + ".new"));
     std::error_code problem;
     fs::create_directories(place.path(), problem);  // if this fails, write() reports it
-    if (!write(place.file(failure_files::scenario), scenario)) return false;
-    remove_earlier_failure(place);
-    if (!write(place.file(failure_files::verdict), verdict)) return false;
+    const bool has_scenario = write(place.file(failure_files::scenario), scenario);
+    if (has_scenario) remove_earlier_failure(place);
+    if (!has_scenario || !write(place.file(failure_files::verdict), verdict)) {
+        if (place.path() != folder.path()) fs::remove_all(place.path(), problem);
+        return false;
+    }
     fs::rename(place.path(), path, problem);
     // If the rename failed, write to the final folder, so that write() reports the reason.
     return !problem || write(folder.file(failure_files::verdict), verdict);

@@ -25,17 +25,17 @@ namespace whitewater::tools {
 
 namespace {
 
-// Whether a command ends when its reader has gone, as after `whitewater show run.trace | head`.
+// How a command ends when its reader has gone, as after `whitewater show run.trace | head`.
 enum class WithoutReader : std::uint8_t {
-    ends,    // as other programs do
-    goes_on  // because its exit code matters
+    dies,  // of SIGPIPE, as other programs do
+    stops  // as after Ctrl-C, so that a failure keeps its files and its exit code
 };
 
 struct Subcommand {
     std::string_view name;
     std::string_view purpose{};
     int (*run)(const Words&) = nullptr;  // null: whitewater-server has it
-    WithoutReader without_reader = WithoutReader::ends;
+    WithoutReader without_reader = WithoutReader::dies;
 };
 
 // The help sets these apart, because a new user needs no others.
@@ -43,29 +43,29 @@ constexpr std::size_t first_commands = 8;
 
 constexpr std::array subcommands = {
     Subcommand{"run", "run scenarios and check safety, liveness, and linearizability", run_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"replay", "reproduce a seed or a saved failure against the current code",
-               replay_command, WithoutReader::goes_on},
+               replay_command, WithoutReader::stops},
     Subcommand{"view", "write a replay page for a scenario, a trace, or a failure", view_command},
     Subcommand{"test", "test your project's Raft, and fail only on new failures", test_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"init", "set up a project, with an adapter skeleton if needed", init_command},
     Subcommand{"keep", "save a failure as a regression test or a known bug", keep_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"explore", "fuzz a Raft with many seeds or random scenarios", explore_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"explain", "look up a term, a failure ID, or the scenario syntax", explain_command},
     Subcommand{"shrink", "minimize a failure to the shortest scenario that reproduces it",
-               shrink_command, WithoutReader::goes_on},
+               shrink_command, WithoutReader::stops},
     Subcommand{"merge", "combine the shards of a search into one report", merge_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"show", "print a trace as text, with one column per node", show_command},
     Subcommand{"trace", "convert a trace for ShiViz, Perfetto, Mermaid, jq, or other checkers",
                trace_command},
     Subcommand{"diff", "show where two traces diverge, and the consequences", diff_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"check", "check a trace, a recorded client history, or server logs", check_command,
-               WithoutReader::goes_on},
+               WithoutReader::stops},
     Subcommand{"list", "list the built-in scenarios or the bundled adapters", list_command},
     Subcommand{"format", "print scenario files in canonical form", format_command},
     Subcommand{"cluster"},
@@ -145,7 +145,7 @@ int dispatch(const Words& words) {
         if (command.name != first) continue;
         if (command.run == nullptr) return server_command(words);
         exit_if_terminated();
-        if (command.without_reader == WithoutReader::goes_on) std::signal(SIGPIPE, SIG_IGN);
+        if (command.without_reader == WithoutReader::stops) std::signal(SIGPIPE, SIG_IGN);
         return command.run(Words(words.begin() + 1, words.end()));
     }
     return unknown(first);

@@ -27,13 +27,13 @@ constexpr Duration shrink_grace_period = seconds(20);
 
 // Counts the runs that the folder has logged, finishes their failures, and then executes the rest
 // of the plan. So a resumed search ends like one that never stopped. The workers get positions in
-// the plan in place of seeds. Returns an exit code only if the folder can't be read or written.
+// the plan in place of seeds. Returns an exit code only if the folder can't be read.
 std::optional<int> ResumableSearch::run(const WorkerTask& task, Observer observe) {
     observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });
     if (!earlier) return report_errors(earlier.errors());
-    if (!folder_.begin(plan_)) return exit_code(scenarios::Verdict::undecided);
+    folder_.begin(plan_);
     at_start_ = progress_ = earlier.value();
     pipeline_.save_and_announce(nullptr);
     shrink_while([this] { return !options_.is_interrupted(); });
@@ -90,7 +90,7 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     // This follows count(), so that the summary includes this run. The flag is logged so that
     // --resume and `merge` know that the search is complete.
     record.ended_search_early = plan_.ends_at_failure && pipeline_.summary().is_far_over_a_budget();
-    if (!folder_.append(record)) return false;
+    folder_.append(record);
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
     if (watch_.elapsed() >= delay_before_reports) pipeline_.store().add_reports();

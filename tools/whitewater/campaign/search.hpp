@@ -25,7 +25,7 @@ class ResumableSearch {
 
     // Counts the results that the folder has already logged, and executes the remaining runs.
     // `task` is Runs::task(), or a wrapper of it. `observe` sees each run before the pipeline does.
-    // Returns an exit code if the folder can't be read or written.
+    // Returns an exit code if the folder can't be read.
     using Observer = std::function<void(const RunRecord&)>;
     std::optional<int> run(const WorkerTask& task, Observer observe = {});
 

@@ -15,6 +15,7 @@
 #include "tools/whitewater/recordings/traces/server_logs/names.hpp"
 #include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -193,6 +194,10 @@ int check_command(const std::vector<std::string>& words) {
     options.is_one_of_several = histories > 1;
     scenarios::WorstFinding worst;
     for (TraceOrHistory& input : inputs.recordings) {
+        if (is_interrupted()) {  // by a closed pipe
+            worst.note(scenarios::Verdict::interrupted);
+            break;
+        }
         if (auto* log = std::get_if<linearizability::Log>(&input.contents)) {
             worst.note(check_history(*log, options));
             continue;

@@ -20,10 +20,8 @@ std::atomic<Clock::rep> interrupted = 0;
 // timeout(1) sends its signal to the program and then to the whole group, which is one request.
 extern "C" void on_interrupt(int signal) {
     constexpr Clock::duration one_request = std::chrono::milliseconds(300);
-    const Clock::rep now = Clock::now().time_since_epoch().count();
-    Clock::rep first = 0;
-    if (interrupted.compare_exchange_strong(first, now)) return;
-    if (now - first < one_request.count()) return;
+    if (request_stop()) return;
+    if (Clock::now().time_since_epoch().count() - interrupted.load() < one_request.count()) return;
     std::signal(signal, SIG_DFL);
     std::raise(signal);
 }
@@ -43,6 +41,11 @@ void catch_interrupts() {
 
 bool is_interrupted() {
     return interrupted.load() != 0;
+}
+
+bool request_stop() {
+    Clock::rep none = 0;
+    return interrupted.compare_exchange_strong(none, Clock::now().time_since_epoch().count());
 }
 
 bool is_grace_over() {

@@ -12,6 +12,9 @@ void exit_if_terminated();
 void catch_interrupts();
 bool is_interrupted();
 
+// Sets is_interrupted() without a signal. Returns false if it was already set.
+bool request_stop();
+
 // Returns true from a second after Ctrl-C on. Until then, a command may go on with the runs that
 // save what it has found, such as the recording for a report. They all share that second, because
 // a single stalled run can take minutes.

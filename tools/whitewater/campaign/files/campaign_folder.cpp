@@ -8,6 +8,7 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <utility>
 
 #include "tools/whitewater/campaign/files/records.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -154,28 +155,28 @@ void CampaignFolder::forget(const char* name) const {
     fs::remove(file(name), may_be_missing);
 }
 
-bool CampaignFolder::begin(const Plan& plan) {
-    if (!write_file(file(plan_name_), to_json(plan))) return false;
+void CampaignFolder::begin(const Plan& plan) {
+    if (!write_file(file(plan_name_), to_json(plan))) return;
     log_ = ::open(file(log_name_).c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-    if (log_ >= 0 && ::ftruncate(log_, static_cast<off_t>(log_size_)) == 0) return true;
-    return report_unwritten_log();
+    if (log_ < 0 || ::ftruncate(log_, static_cast<off_t>(log_size_)) != 0) abandon_log();
 }
 
-bool CampaignFolder::append(const RunRecord& record) {
+void CampaignFolder::append(const RunRecord& record) {
+    if (log_ < 0) return;
     const std::string line = to_json(record);
     for (std::string_view rest = line; !rest.empty();) {
         const ssize_t written = file_calls().write(log_, rest.data(), rest.size());
         if (written < 0 && errno == EINTR) continue;
-        if (written <= 0) return report_unwritten_log();
+        if (written <= 0) return abandon_log();
         rest.remove_prefix(static_cast<std::size_t>(written));
     }
-    return true;
 }
 
-bool CampaignFolder::report_unwritten_log() const {
+// A later line may fit on the disk again, but --resume would then find a gap in the log.
+void CampaignFolder::abandon_log() {
     const char* reason = std::strerror(errno);
     print_unwritten(fmt::format("cannot write {}: {}", file(log_name_), reason));
-    return false;
+    if (log_ >= 0) ::close(std::exchange(log_, -1));
 }
 
 }  // namespace whitewater::tools

@@ -74,9 +74,10 @@ class CampaignFolder {
     void forget_plan() const { forget(plan_name_); }
     void forget_results() const { forget(log_name_); }
     // Saves the plan and opens the result log. REQUIRES: lock() and read_results() have succeeded.
-    // This and append() say on standard error why they return false.
-    bool begin(const Plan& plan);
-    bool append(const RunRecord& record);
+    // If this or append() fails, it reports the lost output, and the log ends there. The search
+    // goes on, because its verdict doesn't depend on the log.
+    void begin(const Plan& plan);
+    void append(const RunRecord& record);
 
   private:
     static constexpr const char* times_name = "times.json";
@@ -85,7 +86,7 @@ class CampaignFolder {
     bool has(const char* name) const;
     void forget(const char* name) const;
     std::string file(const char* name) const;
-    bool report_unwritten_log() const;
+    void abandon_log();
 
     std::string path_;
     const char* plan_name_;

@@ -10,7 +10,9 @@
 #include <cstdio>
 #include <cstring>
 
+#include "scenarios/verdict/verdict.hpp"
 #include "sim/base/utf8.hpp"
+#include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -23,16 +25,23 @@ struct Losses {
     int out = 0;  // the first errno of standard output
     int err = 0;
     bool file = false;
+    bool has_stopped_command = false;  // a closed pipe has set is_interrupted(), and no signal
 };
 Losses losses;
 
 // Programs read standard output, so it must not get other text.
 bool has_data = false;
 
+// Keeps the first errno of a stream. If its reader has gone, the command stops as after Ctrl-C.
+void note_error(int& error) {
+    if (error != 0) return;
+    error = errno != 0 ? errno : EIO;
+    if (error == EPIPE && request_stop()) losses.has_stopped_command = true;
+}
+
 void write(std::FILE* to, std::string_view text, int& error) {
     errno = 0;
-    if (std::fwrite(text.data(), 1, text.size(), to) == text.size() || error != 0) return;
-    error = errno != 0 ? errno : EIO;
+    if (std::fwrite(text.data(), 1, text.size(), to) != text.size()) note_error(error);
 }
 
 // Returns true if all characters are ASCII and harmless, as nearly always.
@@ -91,7 +100,7 @@ void print_err_bytes(std::string_view bytes) {
 
 void flush_output() {
     errno = 0;
-    if (std::fflush(stdout) != 0 && losses.out == 0) losses.out = errno;
+    if (std::fflush(stdout) != 0) note_error(losses.out);
 }
 
 void print_unwritten(std::string_view problem) {
@@ -110,6 +119,8 @@ void prepare_output() {
 
 int final_exit_code(int code) {
     flush_output();
+    // Nobody has pressed Ctrl-C, so the lost output sets the exit code.
+    if (losses.has_stopped_command && code == exit_code(scenarios::Verdict::interrupted)) code = 0;
     // If the reader has gone, as in `whitewater run ... | head`, it has seen enough of a failure.
     if (losses.out != 0 && (losses.out != EPIPE || code == 0))
         print_err("whitewater: cannot write to standard output: {}\n", std::strerror(losses.out));

@@ -2,7 +2,7 @@
 //
 // They escape everything that could control a terminal, because names and values come from files.
 // If the output is closed or full, they neither throw nor end the program, but final_exit_code()
-// tells the user.
+// tells the user. A closed pipe also sets is_interrupted().
 #pragma once
 
 #include <fmt/format.h>
@@ -14,7 +14,7 @@
 
 namespace whitewater::tools {
 
-// The exit code of a command that succeeded, but whose output could not be written.
+// The exit code of a command that found no failure, but whose output could not be written.
 constexpr int output_failed = 74;
 
 // Print text that has several lines to standard output or standard error. Newlines and tabs stay.
