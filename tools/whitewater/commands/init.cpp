@@ -1,5 +1,6 @@
 // whitewater init: writes whitewater.toml and, if the project needs one, an adapter's skeleton.
 
+#include <algorithm>
 #include <cstdio>
 #include <filesystem>
 
@@ -8,6 +9,7 @@
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
 #include "tools/whitewater/project/init/own_adapter.hpp"
+#include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"
@@ -32,23 +34,24 @@ std::optional<Diagnostic> path_conflict(const fs::path& file) {
     return std::nullopt;
 }
 
-// Writes all files or none, so that `init` can run again after a full disk.
-bool write_new_files(const init::TextPairs& files) {
-    std::vector<std::string> written;
-    std::error_code error;
-    for (const auto& [name, text] : files) {
-        const fs::path folder = fs::path(name).parent_path();
-        if (!folder.empty()) fs::create_directories(folder, error);
-        if (error) print_unwritten("cannot create " + folder.string() + ": " + error.message());
-        if (error || !write_file(name, text)) {
-            // Only whitewater.toml can have existed before, with --own-adapter. It comes last, so
-            // this never removes it.
-            for (const std::string& path : written) fs::remove(path, error);
-            return false;
-        }
-        written.push_back(name);
+// Returns true if an earlier `init`, which may have been interrupted, has written this very file.
+bool is_written(const std::string& name, const std::string& text) {
+    std::error_code none;
+    return fs::is_regular_file(name, none) && init::source_text(name) == text;
+}
+
+// Returns the first path that is taken by anything other than what the project would put there.
+std::optional<Diagnostic> first_conflict(const init::NewProject& project) {
+    for (const auto& [name, text] : project.files) {
+        // plan_for_options() has checked whitewater.toml.
+        if (name == scenarios::project_file || is_written(name, text)) continue;
+        if (auto obstacle = path_conflict(name)) return obstacle;
     }
-    return true;
+    for (const auto& [name, folder] : project.links) {
+        if (std::error_code none; fs::read_symlink(name, none) == folder) continue;
+        if (auto obstacle = path_conflict(name)) return obstacle;
+    }
+    return std::nullopt;
 }
 
 void make_executable(const fs::path& file) {
@@ -56,6 +59,30 @@ void make_executable(const fs::path& file) {
     std::error_code error;
     fs::permissions(file, bits, fs::perm_options::add, error);
     if (error) print_unwritten("cannot make " + file.string() + " executable: " + error.message());
+}
+
+// Writes all missing files or, on a full disk, none.
+bool write_new_files(const init::NewProject& project) {
+    std::vector<std::string> written;
+    std::error_code error;
+    for (const auto& [name, text] : project.files) {
+        if (!is_written(name, text)) {
+            const fs::path folder = fs::path(name).parent_path();
+            if (!folder.empty()) fs::create_directories(folder, error);
+            if (error) print_unwritten("cannot create " + folder.string() + ": " + error.message());
+            if (error || !write_file(name, text)) {
+                // Only whitewater.toml can have existed before, with --own-adapter. It comes last,
+                // so this never removes it.
+                for (const std::string& path : written) fs::remove(path, error);
+                return false;
+            }
+            written.push_back(name);
+        }
+        if (std::count(project.programs.begin(), project.programs.end(), name) > 0)
+            make_executable(name);
+    }
+    for (const std::string& name : written) print_out("wrote {}\n", name);
+    return true;
 }
 
 Result<init::SkeletonKind> skeleton_kind(const Parsed& parsed) {
@@ -73,10 +100,15 @@ Result<init::NewProject> plan_for_options(const Parsed& parsed) {
         if (parsed.has("kind")) return about("--own-adapter", "cannot be combined with --kind");
         return init::plan_own_adapter();
     }
-    if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
     const Result<init::SkeletonKind> kind = skeleton_kind(parsed);
     if (!kind) return kind.errors();
-    return init::plan_project(text_of(parsed, "language"), kind.value());
+    Result<init::NewProject> project =
+        init::plan_project(text_of(parsed, "language"), kind.value());
+    // The last file is whitewater.toml.
+    if (project && is_written(scenarios::project_file, project.value().files.back().second))
+        return project;
+    if (const auto obstacle = path_conflict(scenarios::project_file)) return *obstacle;
+    return project;
 }
 
 // Runs the new project's build, which prints its own errors. Returns true if it succeeds.
@@ -121,7 +153,8 @@ int init_command(const std::vector<std::string>& words) {
         .about =
             "Creates whitewater.toml for the project in the current folder. If no bundled adapter "
             "fits the project, it also writes an adapter skeleton. Existing files are never "
-            "overwritten, but --own-adapter updates 'raft' in whitewater.toml.\n",
+            "overwritten, but --own-adapter updates 'raft' in whitewater.toml. If it was "
+            "interrupted, run it again to add the missing files.\n",
         .needs_file = false};
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (!parsed.files.empty())
@@ -131,17 +164,11 @@ int init_command(const std::vector<std::string>& words) {
     const Result<init::NewProject> project = plan_for_options(parsed);
     if (!project) return report_errors(project.errors());
     // Check all paths before writing any, so that a conflict leaves the project as it was.
-    for (const init::TextPairs& paths : {project.value().files, project.value().links})
-        for (const auto& file : paths) {
-            if (file.first == scenarios::project_file) continue;  // the plan has checked it
-            if (const auto obstacle = path_conflict(file.first)) return report_errors({*obstacle});
-        }
-    if (!write_new_files(project.value().files)) return output_failed;
-    for (const std::string& program : project.value().programs) make_executable(program);
+    if (const auto obstacle = first_conflict(project.value())) return report_errors({*obstacle});
+    if (!write_new_files(project.value())) return output_failed;
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project.value().links)
         fs::create_directory_symlink(folder, name, left_to_build);
-    for (const auto& file : project.value().files) print_out("wrote {}\n", file.first);
     if (project.value().builds_at_once && !try_build())
         print_failed_build(project.value());
     else

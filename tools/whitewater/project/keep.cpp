@@ -12,7 +12,9 @@
 #include "tools/whitewater/campaign/files/saved_verdict.hpp"
 #include "tools/whitewater/project/describe_bug.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/held_signals.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -22,6 +24,8 @@ using scenarios::KeptExample;
 using scenarios::KeptFailure;
 
 namespace {
+
+constexpr std::string_view unfinished_prefix = ".new-";  // before the ID of the process
 
 // Returns `first`, or else `stem` with the lowest number from 2 on that isn't taken.
 std::string first_unused_path(std::string first, const std::string& stem) {
@@ -80,21 +84,36 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
     return about(project.file, "cannot append an entry [[known]]: " + extended.errors()[0].message);
 }
 
-// Writes the files into a temporary folder and renames it, so the folder appears whole or not at
-// all. Returns false, and says why, if that fails.
-bool write_folder(const fs::path& folder, const PortableFiles& files) {
-    const fs::path unfinished = folder.parent_path() / fmt::format(".new-{}", ::getpid());
+// Removes the temporary folders of write_folder(), including those that a killed process has left.
+// REQUIRES: the project is locked.
+void remove_unfinished(const std::string& parent) {
+    const Result<std::vector<std::string>> entries = entries_of(parent);
+    if (!entries) return;
+    for (const fs::path path : entries.value()) {
+        const std::string name = path.filename();
+        const bool is_unfinished =
+            name.starts_with(unfinished_prefix) &&
+            name.find_first_not_of("0123456789", unfinished_prefix.size()) == std::string::npos;
+        if (std::error_code ignored; is_unfinished) fs::remove_all(path, ignored);
+    }
+}
+
+// Writes the files into a temporary folder in `parent`, which git ignores, and moves them to
+// `folder`. So that appears whole or not at all. Returns false, and says why, if that fails.
+bool write_folder(const std::string& parent, const fs::path& folder, const PortableFiles& files) {
+    const HeldSignals signals;
+    const fs::path unfinished = fmt::format("{}/{}{}", parent, unfinished_prefix, ::getpid());
     std::error_code error;
-    fs::create_directories(unfinished, error);
+    fs::create_directories(unfinished / "failure", error);
     const auto write = [&](const auto& file) {
-        return write_file(unfinished / file.first, file.second);
+        return write_file(unfinished / "failure" / file.first, file.second);
     };
-    const bool is_written = !error && std::all_of(files.begin(), files.end(), write);
-    if (is_written) fs::rename(unfinished, folder, error);
+    const bool is_written = !error && write_file(unfinished / ".gitignore", "*\n") &&
+                            std::all_of(files.begin(), files.end(), write);
+    if (is_written) fs::rename(unfinished / "failure", folder, error);
     if (error)
         print_unwritten(fmt::format("cannot write {}: {}", folder.string(), error.message()));
-    std::error_code ignored;
-    fs::remove_all(unfinished, ignored);
+    remove_unfinished(parent);
     return is_written && !error;
 }
 
@@ -132,6 +151,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
     if (!kept_failures) return kept_failures.errors();
 
     const std::string parent = project.path_of(scenarios::kept_failures_folder);
+    remove_unfinished(parent);
     const KeptCopy copy = copy_of(example.value(), kept_failures.value());
     const std::string usual = folder_named_after(example.value().finding, parent);
     std::string home;  // the folder of the kept failure that gets this example
@@ -162,7 +182,7 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
         if (!files) return files.errors();
         files.value().insert(of_bug.begin(), of_bug.end());
         // A failed write has already printed why, and has made the exit code nonzero.
-        if (!write_folder(folder, files.value())) return {};
+        if (!write_folder(parent, folder, files.value())) return {};
         print_out("kept {} as {}\n", request.folder, folder);
     } else {
         if (!add_missing(FailureFolder(copy.example->folder), of_bug)) return {};

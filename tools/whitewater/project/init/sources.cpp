@@ -10,10 +10,11 @@ namespace fs = std::filesystem;
 namespace {
 
 // Returns true for a folder such as vendor/, whose files must not decide the language. A Raft of
-// five files in C may come with a hundred C++ files of GoogleTest.
+// five files in C may come with a hundred C++ files of GoogleTest. The files that an
+// interrupted `init` has left in whitewater/ must not decide it either.
 bool is_vendored_folder(const std::string& folder) {
     for (const char* known : {"build", "deps", "external", "node_modules", "site-packages",
-                              "target", "third_party", "third-party", "vendor"})
+                              "target", "third_party", "third-party", "vendor", "whitewater"})
         if (folder == known) return true;
     return folder.starts_with('.');
 }
