@@ -130,6 +130,7 @@ void Pipeline::write_page(Summary::Stage stage) {
 }
 
 int Pipeline::finish(const Digest& digest, const DigestOptions& options) {
+    store_.remove_unlisted(digest);
     write_page(Summary::Stage::ended);
     options_.page->announce();
     const int code = summary_.finish(options.junit_file);

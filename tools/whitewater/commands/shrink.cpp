@@ -70,8 +70,6 @@ class Shrink {
 
     // All files of a folder must tell of one failure, with the options that it remembers.
     void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
-        if (is_interrupted())
-            return print_err("{} stays as it is, because shrinking didn't finish\n", file.folder);
         const scenarios::Finding& found = shrunk.finding;
         const SavedVerdict& saved = file.saved;
         const bool is_same = saved.is_about(found) &&
@@ -83,9 +81,9 @@ class Shrink {
                              file.folder);
         // The search for harm may be interrupted, so the result is saved first. If the folder has
         // it already, its report may tell of harm, and stays until the search has ended.
-        const bool is_saved = folder.has(failure_files::harm_note) &&
+        const bool is_saved = !is_interrupted() && folder.has(failure_files::harm_note) &&
                               folder.text_of(failure_files::shrunk) == writer_.text_of(shrunk);
-        if (!is_saved && !writer_.add(folder, shrunk)) return;
+        if (!is_saved && !writer_.add_shrunk(folder, shrunk)) return;
         if (scenarios::may_lead_to_harm(found.id) &&
             !writer_.search_harm_and_add(folder, failing, shrunk))
             return;

@@ -1,10 +1,14 @@
 // Saves a failure with few files at first, and later adds its report and its shrunk run.
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 
+#include <algorithm>
+#include <filesystem>
+
 #include "scenarios/search/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/workers/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
 
@@ -19,6 +23,17 @@ namespace {
 SimulationOptions outlasting_interrupts(SimulationOptions options) {
     options.is_interrupted = is_grace_over;
     return options;
+}
+
+// Returns true if the folder has nothing but the files of save(), and so none of a user's.
+bool has_only_first_files(const std::string& folder) {
+    const auto is_first_file = [](const std::filesystem::path& file) {
+        using namespace failure_files;
+        const std::string name = file.filename();
+        return name == scenario || name == verdict || name == standard_error;
+    };
+    const Result<std::vector<std::string>> files = entries_of(folder);
+    return files && std::all_of(files.value().begin(), files.value().end(), is_first_file);
 }
 
 }  // namespace
@@ -150,6 +165,21 @@ void FailureStore::add_reports() {
     for (const auto& [folder, example] : examples_) add_report(folder);
 }
 
+// Say that seeds 3 and 8 fail with different IDs, but for one cause. Both were saved at once, in
+// case the search is killed, but the summary names only seed 3. A shard can't know which of the two
+// `merge` will name, so it completes both folders instead.
+void FailureStore::remove_unlisted(const Digest& digest) {
+    if (campaign_.summary.plan().shard.count > 1 && !is_interrupted()) return add_reports();
+    std::set<std::string> listed;
+    for (const ListedFailure& failure : digest.failures) listed.insert(failure.folder);
+    std::erase_if(examples_, [&listed](const auto& saved) {
+        const std::string& folder = saved.first;
+        if (listed.contains(folder) || !has_only_first_files(folder)) return false;
+        remove_at_once(folder);
+        return true;
+    });
+}
+
 void FailureStore::shrink_most_severe() {
     const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
     const std::string& id = failed.finding.id;
@@ -176,9 +206,7 @@ void FailureStore::shrink(const FailedRun& failed) {
         return writer.shrink(scenario, std::move(guard));
     });
     line_.clear();
-    if (!shrunk) return;
-    if (options.is_interrupted()) return writer.add_unfinished(folder, *shrunk);
-    if (!writer.add(folder, *shrunk)) return;
+    if (!shrunk || !writer.add_shrunk(folder, *shrunk)) return;
     // Leave out the scenario's first comment, because the summary states the finding anyway.
     if (options.verbose && options_.has_causes)
         print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");

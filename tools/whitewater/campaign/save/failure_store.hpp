@@ -1,7 +1,8 @@
 // Saves the failures of a campaign in their folders, writes their reports, and shrinks them.
 //
 // A new failure is saved before it is announced, with only the few files that repeat it. A report
-// is slow to make, so most failures get one only if the summary names them as an example.
+// is slow to make, so most failures get one only if the summary names them as an example. The
+// folders of the others are removed in the end.
 #pragma once
 
 #include <functional>
@@ -44,6 +45,8 @@ class FailureStore {
     // Writes the report, the replay page, and the calls to the Raft, unless the folder has them.
     void add_report(const std::string& folder);
     void add_reports();
+    // Removes the folders that have no report, and that the summary doesn't name.
+    void remove_unlisted(const Digest& digest);
 
     // Returns how many saved failures wait to be shrunk. At most one for each ID does.
     std::size_t unshrunk() const { return unshrunk_.size(); }

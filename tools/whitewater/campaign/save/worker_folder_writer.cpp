@@ -100,10 +100,12 @@ std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
     return shrinker.shrink(scenario, scenarios::beginning_of);
 }
 
-void WorkerFolderWriter::add_unfinished(const FailureFolder& folder, const Shrunk& shrunk) {
+bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& shrunk) {
+    if (!options_.is_interrupted() && add(folder, shrunk)) return true;
     const std::string file = folder.file(failure_files::partly_shrunk);
-    if (!write_file(file, text_of(shrunk))) return;
-    print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+    if (options_.is_interrupted() && write_file(file, text_of(shrunk)))
+        print_err("shrinking was interrupted; the shortest scenario so far is {}\n", file);
+    return false;
 }
 
 // Searches for a continuation of the run in which the broken rule does harm, such as a lost write,

@@ -23,9 +23,10 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     std::optional<scenarios::Shrunk> shrink(const scenarios::Scenario& scenario,
                                             scenarios::Shrinker::Guard guard,
                                             std::chrono::seconds time = time_of_a_stage);
-    // Keeps the result of an interrupted shrink() under a name of its own, so that it can't pass
-    // for a finished one with --resume.
-    void add_unfinished(const FailureFolder& folder, const scenarios::Shrunk& shrunk);
+    // Adds the result of shrink() to the folder, and returns true if that is complete. After
+    // Ctrl-C, it keeps only the scenario, under a name that can't pass for a finished one with
+    // --resume.
+    bool add_shrunk(const FailureFolder& folder, const scenarios::Shrunk& shrunk);
     // Searches for a continuation in which the broken rule does harm, such as a lost write. Then
     // adds the shrunk run and that answer to the folder. `found` is the scenario before it was
     // shrunk. After Ctrl-C, it changes nothing, and returns false.

@@ -35,6 +35,13 @@ std::string indented(const std::vector<std::string>& lines) {
     return text;
 }
 
+// Only the examples that the summary lists still have their folders.
+std::string how_to_repeat(const CampaignProblem& problem) {
+    std::vector<std::string> lines = problem.command_and_folder;
+    if (lines.size() > 1 && !FailureFolder(lines.back()).has(".")) lines.pop_back();
+    return indented(lines);
+}
+
 std::size_t headings_in(const std::vector<ListedFailure>& causes) {
     std::vector<ListedFailure> printed = once_for_each_run(causes);
     std::erase_if(printed, [](const ListedFailure& failure) { return !failure.fails(); });
@@ -177,7 +184,7 @@ JunitCase Summary::case_of_scenario(std::size_t index,
             test.message = printable(problem.finding.sentence);
             test.type = scenarios::name_of(problem.finding.verdict);
         }
-        test.details += line_of(problem) + indented(problem.command_and_folder);
+        test.details += line_of(problem) + how_to_repeat(problem);
     }
     test.details += notes_on(index);
     if (test.outcome == failed) return test;
@@ -206,7 +213,7 @@ std::string Summary::junit() const {
         const scenarios::Finding& finding = problem.finding;
         cases.push_back({finding.id, failed, printable(finding.sentence),
                          scenarios::name_of(finding.verdict),
-                         line_of(problem) + indented(problem.command_and_folder)});
+                         line_of(problem) + how_to_repeat(problem)});
         if (!problem.scenario) continue;
         cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
         cases.back().details += notes_on(*problem.scenario);
