@@ -10,6 +10,7 @@
 
 #include "scenarios/failure/compat/lab_title.hpp"
 #include "scenarios/runner/faults/counts.hpp"
+#include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -43,6 +44,14 @@ LabPart part_needed_for(const Action& action) {
         std::holds_alternative<ClientOperation>(action) || std::holds_alternative<Load>(action);
     return has_client ? LabPart::log : LabPart::elections;
 }
+
+// Returns the highest four bits of `supports`, which the flags of whitewater.h leave free. Package
+// lab of the kit for Go sets them to the number of finished parts, plus `next_part_fails`.
+std::uint64_t lab_bits_of(const GuestRaft& guest) {
+    constexpr int lab_parts_shift = 60;
+    return guest.adapter().functions().supports >> lab_parts_shift;
+}
+constexpr std::uint64_t next_part_fails = 8;
 
 struct RuleOfPaper {
     const char* ids;  // their beginnings, separated by spaces
@@ -104,12 +113,23 @@ std::optional<LabPart> lab_part_numbered(std::uint64_t number) {
     return static_cast<LabPart>(number - 1);
 }
 
-// The number of finished parts is in the highest four bits of `supports`, which the flags of
-// whitewater.h leave free. Package lab of the kit for Go sets them.
 std::optional<LabPart> declared_lab_part(const GuestRaft& guest) {
-    constexpr int lab_parts_shift = 60;
-    const std::uint64_t declared = guest.adapter().functions().supports >> lab_parts_shift;
+    const std::uint64_t declared = lab_bits_of(guest) & ~next_part_fails;
     return lab_part_numbered(declared != 0 ? declared : lab_parts_in_old_title(guest.title()));
+}
+
+bool has_failing_lab_part(const GuestRaft& guest) {
+    return (lab_bits_of(guest) & next_part_fails) != 0;
+}
+
+Finding failing_part_after(LabPart last_finished) {
+    const auto count = static_cast<std::size_t>(last_finished) + 1;
+    const LabPart failing = lab_part_numbered(count + 1).value_or(LabPart::snapshots);
+    return make_finding(
+        Verdict::vacuous, "campaign.lab_part_fails",
+        fmt::format("part {} doesn't work in a trial without faults, so it wasn't tested; to leave "
+                    "it out, add parts={} to the build command",
+                    title_of_part(failing), std::string_view("ABCD").substr(0, count)));
 }
 
 bool is_course_lab(const GuestRaft& guest) {

@@ -8,6 +8,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 
@@ -21,6 +22,12 @@ std::optional<LabPart> lab_part_numbered(std::uint64_t number);
 // Returns the last part that the adapter of a student's solution declares as finished. Returns
 // nullopt for any other Raft.
 std::optional<LabPart> declared_lab_part(const GuestRaft& guest);
+
+// Returns true if the part after the last finished one doesn't work, although the student hasn't
+// left it out with `parts=`.
+bool has_failing_lab_part(const GuestRaft& guest);
+// Returns the finding that keeps the tests of such a solution from passing.
+Finding failing_part_after(LabPart last_finished);
 
 bool is_course_lab(const GuestRaft& guest);
 

@@ -103,6 +103,7 @@ func run[R, E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, solution S
 	raft.FinishedLabParts = uint64(len("ABCD"))
 	if recognized.Parts != "" {
 		raft.FinishedLabParts = uint64(len(recognized.Parts))
+		raft.NextLabPartFails = recognized.NextPartFails
 		raft.Version = "to part " + recognized.Parts[len(recognized.Parts)-1:]
 	}
 	if solution.HasSnapshots {

@@ -30,6 +30,7 @@ var variables = []string{
 // layout says how to read a solution.
 type layout struct {
 	Parts           string // those that are finished: "A", "AB", "ABC", or "ABCD"
+	NextPartFails   bool   // the user wants more parts tested than these
 	ElectionTimeout time.Duration
 	Fields          map[string]string // by variable
 

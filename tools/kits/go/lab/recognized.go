@@ -26,7 +26,10 @@ func Recognize[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, result 
 	needStandIns[E, P]()
 	if result == "" {
 		named := parseWords(os.Args[2:])
-		t := &trial{wantedParts: named[parts]}
+		t := &trial{wantedParts: "ABCD"}
+		if named[parts] != "" {
+			t.wantedParts = named[parts]
+		}
 		if !sim.Rehearse(time.Hour, func() { startTrial(t, Make); t.run() }) {
 			exit(prefix + "A trial on three servers never ended. Look for a deadlock.")
 		}
@@ -71,12 +74,7 @@ func conclude(t *trial, file string, named map[string]string) {
 		}
 	}
 	fmt.Fprintln(os.Stderr, prefix+"recognized", strings.Join(pairs, " "))
-	if next := 'A' + len(recognized.Parts); len(recognized.Parts) < len(t.wantedParts) {
-		exit(fmt.Sprintf("%sPart %c doesn't work in a trial without faults.", prefix, next))
-	} else if recognized.Parts != "ABCD" && t.wantedParts == "" {
-		fmt.Fprintf(os.Stderr, "lab: part %c doesn't work yet in a trial without faults, so "+
-			"the tests end with part %c\n", next, next-1)
-	}
+	recognized.NextPartFails = len(recognized.Parts) < len(t.wantedParts)
 	result, err := json.Marshal(recognized)
 	if err == nil {
 		err = os.WriteFile(file, result, 0o600)

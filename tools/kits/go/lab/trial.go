@@ -18,7 +18,7 @@ import (
 const trialRounds, snapshotRound = 12, 7
 
 type trial struct {
-	wantedParts string // such as "AB"; empty: all that work
+	wantedParts string // such as "AB"
 
 	servers  [3]trialServer
 	fields   []field
@@ -76,7 +76,7 @@ func startTrial[E, P, M, Made any](t *trial, Make func([]*E, int, *P, chan M) Ma
 }
 
 func (t *trial) tries(part string) bool {
-	return t.wantedParts == "" || strings.Contains(t.wantedParts, part)
+	return strings.Contains(t.wantedParts, part)
 }
 
 // deliver performs a call between two servers of the trial, and returns false if no reply came. It

@@ -70,6 +70,9 @@ type Raft struct {
 	// for any other Raft. Package lab sets it. Whitewater then skips the scenarios of later parts,
 	// and names the part and the rule behind each failure.
 	FinishedLabParts uint64
+	// NextLabPartFails says that the student wants the next part tested, but that it doesn't work.
+	// No test passes then.
+	NextLabPartFails bool
 
 	// Checked lists the files in which the store detects a flipped bit. Only these files rot.
 	Checked CheckedFiles
@@ -246,6 +249,9 @@ func (r Raft) write(out *writer) {
 	const pipeVersion = 1
 	const labPartsShift = 60 // the flags of whitewater.h leave the highest bits of `supports` free
 	supports := uint64(r.Supports) | r.FinishedLabParts<<labPartsShift
+	if r.NextLabPartFails {
+		supports |= 1 << 63
+	}
 	out.begin('H').numbers(pipeVersion).text(r.Name).text(r.Version)
 	out.numbers(supports, uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
 	out.flag(r.FirstEntry != nil).numbers(r.headerVersion(), uint64(r.Obeys))

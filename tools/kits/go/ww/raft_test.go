@@ -40,12 +40,13 @@ func TestTheMembersOfASnapshotEndASaveFromVersion14On(t *testing.T) {
 }
 
 func TestTheFinishedPartsOfTheLabAreTheHighestBitsOfSupports(t *testing.T) {
-	raft, out := Raft{Supports: SupportsReads, FinishedLabParts: 3}, &writer{}
+	raft := Raft{Supports: SupportsReads, FinishedLabParts: 3, NextLabPartFails: true}
+	out := &writer{}
 	raft.write(out)
 	const lengthAndLetter = 5
 	in := reader(out.take()[lengthAndLetter:])
 	_, _, _ = in.number(), in.text(), in.text() // the protocol's version, the name, the version
-	expectEqual(t, in.number(), uint64(3<<60|SupportsReads))
+	expectEqual(t, in.number(), uint64((8+3)<<60|SupportsReads))
 	expectEqual(t, raft.headerVersion(), uint64(3))
 }
 

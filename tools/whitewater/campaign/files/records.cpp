@@ -188,6 +188,7 @@ std::string to_json(const Plan& plan) {
     if (!plan.declared.files_option.empty()) json["files_option"] = plan.declared.files_option;
     // The file numbers the parts of the course's lab from 1, as lab_part_numbered() reads them.
     if (plan.declared.lab_part) json["lab_parts"] = static_cast<int>(*plan.declared.lab_part) + 1;
+    if (plan.declared.has_failing_lab_part) json["lab_part_fails"] = true;
     json["not_applicable"] = exemptions_json(plan.left_out);
     json["options"] = json_of(plan.options);
     json["swarm"] = plan.is_swarm;
@@ -221,6 +222,7 @@ Result<Plan> plan_in_file(const std::string& name) {
         const std::uint64_t implied_parts = scenarios::lab_parts_in_old_title(plan.raft_title);
         plan.declared.lab_part =
             scenarios::lab_part_numbered(json.value("lab_parts", implied_parts));
+        plan.declared.has_failing_lab_part = json.value("lab_part_fails", false);
         plan.left_out = exemptions_in(json, "not_applicable");
         plan.options = verdict_options_in(json.at("options"));
         json.at("swarm").get_to(plan.is_swarm);

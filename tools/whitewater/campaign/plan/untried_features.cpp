@@ -291,6 +291,7 @@ DeclaredFeatures features_declared_by(const scenarios::GuestRaft* guest) {
     declared.is_whole = guest->adapter().supports(WW_HIDDEN_LOG);
     declared.files_option = option_for_files(guest->adapter());
     declared.lab_part = scenarios::declared_lab_part(*guest);
+    declared.has_failing_lab_part = scenarios::has_failing_lab_part(*guest);
     return declared;
 }
 

@@ -19,6 +19,7 @@ struct DeclaredFeatures {
     std::string files_option;        // the setting that gives it real files, such as "store=files"
     // The last finished part, if the Raft is a student's solution of MIT's lab.
     std::optional<scenarios::LabPart> lab_part{};
+    bool has_failing_lab_part = false;  // the next part fails, and `parts=` doesn't leave it out
 };
 
 // Returns the features of another Raft, or those of our own if `guest` is null.

@@ -157,6 +157,8 @@ RunResult Summary::judge_whole_campaign() const {
 
 // Adds a problem for each scenario that never ran, or whose runs were all vacuous.
 void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
+    if (plan_.declared.lab_part && plan_.declared.has_failing_lab_part)
+        problems.push_back({scenarios::failing_part_after(*plan_.declared.lab_part)});
     if (plan_.scenarios.empty())
         problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",
                                          "this Raft can run none of the scenarios")});

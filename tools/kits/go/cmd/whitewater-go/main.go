@@ -29,7 +29,7 @@ GOFLAGS sets other flags, such as -trimpath=false for a debugger.
 
 "lab" builds the program OUT for the solution of MIT's Raft lab in the folder PACKAGE. It recognizes
 the fields in a short trial, and asks for a word such as votedFor=state.vote if it can't. The word
-parts=ABC tests exactly those parts, and fails if one doesn't work.
+parts=ABC leaves out the later parts. Without it, all four parts must work.
 
 Whitewater runs the last two for --raft @NAME, in a folder with a library.json. "library" builds
 OUT/adapter. "coverage" prints a line for each function of the library: its file, line, and name,
