@@ -45,6 +45,15 @@ bool leads_in(const ww_status& status, Term term) {
     return status.role == WW_LEADER && Term{status.term} == term;
 }
 
+// Marks a snapshot without members as a mistake if the members can change. Otherwise, a server gets
+// them from its settings at each start, and its snapshots needn't hold them.
+Observation with_demand_for_members(Observation change, const Adapter& adapter) {
+    if (is_about_snapshot(change.kind) && change.configuration == Configuration() &&
+        adapter.supports(WW_SUPPORTS_MEMBERSHIP))
+        change.detail = 1;
+    return change;
+}
+
 }  // namespace
 
 // Tells the checkers what a save changes as it takes effect, and which members the server uses from
@@ -193,7 +202,7 @@ void Reporter::show_changes(const ww_status& status, RecordedCall::Part changes)
             change.peer = observer_.self();
             written_alone_ = change.entry.index;
         }
-        observer_.wrote(change);
+        observer_.wrote(with_demand_for_members(change, adapter_));
     }
     shown_ = changes.end + 1;
 }

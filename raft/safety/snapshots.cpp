@@ -105,8 +105,18 @@ void Checkers::state_machine_safety_of_contents(const ObservedServer& s, const O
 // its last entry. A later configuration may yet be overwritten, and a server that has loaded it has
 // nothing to go back to. Cost: one lookup for each later configuration.
 void Checkers::snapshot_members(const ObservedServer& s, const Observation& o) {
-    if (o.configuration == Configuration())
-        return findings().skip_without(Evidence::members_of_snapshots);
+    if (o.configuration == Configuration()) {
+        const bool must_have_members = o.detail == 1;
+        if (!must_have_members) return findings().skip_without(Evidence::members_of_snapshots);
+        count_comparison(Check::snapshot_members);
+        return report(Check::snapshot_members, [&] {
+            return details({"none", {s.self}, {o.entry}},
+                           "{}'s snapshot up to entry {} has no members, unless its adapter has "
+                           "left them out of the save's snapshot_members.",
+                           s.self, o.entry)
+                .with_danger("A server that loads it can't tell who votes.");
+        });
+    }
     const ConfigurationEntry* in_force = known_configuration_at(o.entry);
     if (in_force == nullptr) return;
     count_comparison(Check::snapshot_members);

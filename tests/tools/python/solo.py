@@ -82,6 +82,22 @@ class Solo(ww.Server):
         ww.leave()
 
 
+class Changeable(Solo):
+    """Declares membership changes, so its snapshots must have members."""
+
+    supports = Solo.supports | Supports.MEMBERSHIP
+
+    def change_members(self, *request):
+        pass
+
+
+class ForgetsMembers(Changeable):
+    """BROKEN. Its snapshots have no members."""
+
+    def snapshot_taken(self, index, state):
+        self.disk.save(snapshot=ww.Snapshot(index, self.disk.term_at(index), state, b"mine"))
+
+
 class Service(Solo):
     """Has its own state."""
 

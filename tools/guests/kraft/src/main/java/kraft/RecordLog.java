@@ -25,6 +25,7 @@ import org.apache.kafka.snapshot.RawSnapshotWriter;
 import whitewater.Disk;
 import whitewater.Entry;
 import whitewater.Host;
+import whitewater.Member;
 import whitewater.Save;
 
 /**
@@ -36,6 +37,7 @@ import whitewater.Save;
  */
 final class RecordLog implements Version.Log {
   private final Disk disk;
+  private final List<Member> staticVoters; // those of a snapshot that lists none
   private final long keep;
   private final NavigableMap<Long, StoredBatch> batchesByEnd = new TreeMap<>();
   private final NavigableMap<OffsetAndEpoch, Checkpoint> snapshots = new TreeMap<>();
@@ -47,6 +49,10 @@ final class RecordLog implements Version.Log {
   RecordLog(Host host) {
     disk = host.disk();
     keep = host.start().keep();
+    staticVoters =
+        Options.hasStaticVoters(host.start())
+            ? host.start().voters().stream().map(id -> new Member(id, true)).toList()
+            : List.of();
     if (disk.snapshot().isPresent()) {
       remember(Checkpoint.of(disk.snapshot().get()));
       start = snapshots.lastKey();
@@ -191,7 +197,8 @@ final class RecordLog implements Version.Log {
   public void onSnapshotFrozen(OffsetAndEpoch id) {
     if (id.equals(snapshots.lastKey())) {
       Checkpoint file = snapshots.get(id);
-      disk.save().snapshotBesideLog(file.toSnapshot()).snapshotMembers(file.voters()).sync();
+      List<Member> voters = file.voters().isEmpty() ? staticVoters : file.voters();
+      disk.save().snapshotBesideLog(file.toSnapshot()).snapshotMembers(voters).sync();
     }
   }
 
