@@ -292,7 +292,8 @@ constexpr JudgeRow all[] = {
     {"", alternative, exempt, "the scenario allows it",
      "Verdicts.MustViolateExcusesOnlyWhatItNames", "must.inconclusive"},
 
-    // A random scenario says `crash leader` while there is no leader.
+    // A random scenario says `crash leader` while there is no leader. A wrong answer, a failed
+    // assertion, and an endless shutdown never have this fact.
     {"", lenient, exempt, "the scenario has `lenient on`", "Lenient.SkipsAStepThatFailsAndSaysSo",
      "step.skipped"},
 
@@ -300,7 +301,9 @@ constexpr JudgeRow all[] = {
     {"", vacuous_in_search, exempt, "other runs may test something",
      "Verdicts.AVacuousRunOfASearchIsNamed", "vacuous.run"},
 
-    // n2 answers a read without a write that n1 has applied, but not yet acknowledged.
+    // n1 answers a read without a write that n2 has applied, but that nobody has acknowledged. The
+    // two overlap, so that is correct. The finding exists only if the run's history is
+    // linearizable, and read_covers_writes fails a read that misses an acknowledged write.
     {"unobserved_violation", not_strict, warning,
      "the store violated real-time order, but no client noticed",
      "Run.WarnsOfAnUnobservedViolationAndFailsIfStrict"},
@@ -311,6 +314,9 @@ constexpr JudgeRow all[] = {
     {"", quality, advice, "the step states a quality of service, not a guarantee of Raft",
      "Verdicts.AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise"},
 
+    // The next rows are about a step that the Raft can't meet. A later step gets that fact only if
+    // it can explain the failure, which scenarios/runner/adapters/unmet_steps.cpp decides.
+    //
     // `remove n1` and `add n1`, but the Raft needs a new ID for that. So n1 never returns.
     {"", request_refused, not_applicable,
      "a step asks for a membership change that this Raft doesn't allow",
@@ -332,13 +338,6 @@ constexpr JudgeRow all[] = {
      "the leader changed during a write, which a client without sessions can't retry; write '-> ok "
      "or timeout'",
      "OwnState.IsNotBlamedForAWriteThatMeetsANewLeader", "step.failed", &Traits::has_own_state},
-
-    // `raft pre-vote on`, but the Raft has none. Then `get x -> 99` fails. Nobody can tell whether
-    // the setting would have mattered.
-    {"", setting_missed, not_applicable,
-     "the scenario may rely on a setting that this Raft didn't get; if it doesn't, write 'requires "
-     "nothing'",
-     "Cases.test_false_expectation", "step.failed"},
 
     // A scenario begins with `crash n2 n3` and `never leader`. But these servers have joined each
     // other before the first step, and n1 has led ever since.
@@ -418,7 +417,8 @@ constexpr JudgeRow all[] = {
     {"recovery", members_changed, exempt, "the members changed during that check",
      "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.members_changed"},
 
-    // n2 forwards a request to n1, which has just been deposed. etcd's raft drops it.
+    // n2 forwards a request to n1, which has just been deposed. etcd's raft drops it. The check
+    // then asks n2 again, and states this fact at most twice for one member.
     {"recovery.unanswered_request", leader_changed, exempt, "the leader changed during that check",
      "Verdicts.AProbeEndsWhenItsPremiseIsGone", "recovery.each_member"},
 

@@ -15,6 +15,8 @@ namespace whitewater::scenarios {
 
 void StepRunner::execute(const Step& step) {
     last_step_ = &step;
+    const auto position = static_cast<std::size_t>(&step - scenario_.steps.data());
+    begun_count_ = std::max(begun_count_, position + 1);
     std::visit([this, &step](const auto& action) { execute(action, step); }, step.action);
 }
 
@@ -272,6 +274,7 @@ bool StepRunner::is_answered(const Answer& answer) {
     const kv::OperationResult result = *answer.result;
     if (matches(operation.outcomes, operation.kind, result)) return true;
     has_missed_answer_ = result.ending == kv::OperationResult::Ending::timed_out;
+    has_wrong_answer_ = result.ending == kv::OperationResult::Ending::answered;
     const bool goes_on = miss(
         Verdict::expectation, *answer.step, "outcome",
         fmt::format("'{}' ended with '{}' at {}{}: {}", answer.step->text,

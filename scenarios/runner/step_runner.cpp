@@ -4,8 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "scenarios/runner/checks/recovery_clients.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
 #include "scenarios/runner/conditions/what_it_saw.hpp"
 #include "scenarios/runner/findings.hpp"
 
@@ -68,15 +70,20 @@ Conditions StepRunner::conditions() const {
 
 void StepRunner::wake_up() {
     if (failure_.has_value()) return;
-    for (run_due_steps(); failure_.has_value() && scenario_.setup.is_lenient; run_due_steps()) {
-        // These say what must hold, and the others only how to get there.
-        if (failure_->name == "expect" || failure_->name == "always" || failure_->name == "never")
-            return;
+    for (run_due_steps(); failure_.has_value() && may_skip_failure(); run_due_steps()) {
         if (!first_skipped_) first_skipped_ = failure_;
         failure_.reset();
         has_missed_answer_ = false;
         cursor_ = Nothing{};
     }
+}
+
+// `lenient on` forgives a step that didn't get the cluster where the scenario wanted it: a refusal,
+// a timeout, or a step that can't apply. It doesn't forgive what the cluster did wrong.
+bool StepRunner::may_skip_failure() const {
+    const std::string& name = failure_->name;
+    const bool is_assertion = name == "expect" || name == "always" || name == "never";
+    return scenario_.setup.is_lenient && !is_assertion && !has_wrong_answer_ && name != "stop";
 }
 
 void StepRunner::run_due_steps() {
@@ -141,7 +148,7 @@ bool StepRunner::can_continue() {
         return cluster_.world().now() >= until->time;
     if (const auto* awaiting = std::get_if<Awaiting>(&cursor_)) return is_met(*awaiting);
     if (const auto* electing = std::get_if<Electing>(&cursor_)) return is_elected(*electing);
-    if (const auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
+    if (auto* stopping = std::get_if<Stopping>(&cursor_)) return has_stopped(*stopping);
     if (const auto* forcing = std::get_if<Forcing>(&cursor_)) return is_forced(*forcing);
     if (const auto* lagging = std::get_if<Lagging>(&cursor_)) return has_caught_up(*lagging);
     return is_answered(std::get<Answer>(cursor_));
@@ -164,6 +171,7 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
     const Time now = cluster_.world().now();
     if (const kv::OperationResult* other = result_for(await)) {
         has_missed_answer_ = other->ending == kv::OperationResult::Ending::timed_out;
+        has_wrong_answer_ = other->ending == kv::OperationResult::Ending::answered;
         return miss(Verdict::expectation, step, "outcome",
                     why_unmet(step, awaiting.key, "failed", now));
     }
@@ -188,18 +196,19 @@ bool StepRunner::is_elected(const Electing& electing) {
                           active_faults_.clause()));
 }
 
-bool StepRunner::has_stopped(const Stopping& stopping) {
+bool StepRunner::has_stopped(Stopping& stopping) {
     sim::World& world = cluster_.world();
     NodeSet running;
     for (const NodeId id : stopping.nodes)
         if (world.is_shutting_down(id)) running.insert(id);
     if (running.is_empty()) end_restart(stopping);
     if (running.is_empty() || world.now() < stopping.deadline) return running.is_empty();
-    // If the run goes on, no server may stay half shut down. Otherwise, its stacks show why it
-    // hangs.
-    if (scenario_.setup.is_lenient) {
-        world.inject(sim::OnMachines{running, Crash{CrashStyle::killed}});
-        end_restart(stopping);
+    // A random scenario may stop n1 while its disk needs a minute for each sync. That isn't the
+    // Raft's fault, so n1 gets a second chance. See Lenient.LiftsTheFaultsOfAServerThatCannotStop.
+    if (scenario_.setup.is_lenient && !std::exchange(stopping.are_faults_lifted, true)) {
+        lift_faults_of(running);
+        stopping.deadline = world.delays_end() + recovery_bound(scenario_.setup);
+        return false;
     }
     fail(Verdict::liveness, *stopping.step, "stop",
          fmt::format("'{}' timed out at {} because the shutdown of {} didn't end{}",
@@ -207,6 +216,34 @@ bool StepRunner::has_stopped(const Stopping& stopping) {
                      active_faults_.clause()));
     failure_->id = "stop.endless_shutdown";
     return false;
+}
+
+void StepRunner::lift_faults_of(NodeSet servers) {
+    sim::World& world = cluster_.world();
+    world.set_cause(last_step_event_);
+    world.inject(sim::Heal{servers});
+    for (const MachineFault& repair :
+         {MachineFault(DiskMends{}), MachineFault(DiskMends{MachinePart::state_machine}),
+          MachineFault(ClockMends{}), MachineFault(Resume{})})
+        world.inject(sim::OnMachines{servers, repair});
+    world.set_cause(0);
+}
+
+NodeSet StepRunner::servers_named_by(const Step& step) const {
+    std::vector<const Selector*> selectors;
+    const auto* operation = std::get_if<ClientOperation>(&step.action);
+    if (operation != nullptr && operation->via) selectors.push_back(&*operation->via);
+    Condition::Test test;
+    if (const Condition* condition = condition_of(step)) test = condition->test;
+    for (const Syntax::Part& part : syntax_of(test).parts) {
+        if (const auto* who = std::get_if<Selector*>(&part)) selectors.push_back(*who);
+        const auto* optional = std::get_if<Syntax::OptionalNodes>(&part);
+        if (optional != nullptr && *optional->who) selectors.push_back(&**optional->who);
+    }
+    if (selectors.empty()) return {};
+    const auto chosen = selection_.choose(selectors, key_of(step));
+    const auto* nodes = std::get_if<std::vector<NodeSet>>(&chosen);
+    return nodes == nullptr ? NodeSet() : nodes->front();
 }
 
 const kv::OperationResult* StepRunner::result_for(const Await& await) const {
@@ -315,14 +352,15 @@ bool StepRunner::miss(Verdict verdict, const Step& step, std::string name,
     }
     if (missed_steps_.insert(&step - scenario_.steps.data()).second)
         missed_qualities_.push_back(finding_for(verdict, step, std::move(name), sentence));
-    note_input(step, "");        // a check that has failed isn't vacuous
-    has_missed_answer_ = false;  // that describes failure()
+    note_input(step, "");                            // a check that has failed isn't vacuous
+    has_missed_answer_ = has_wrong_answer_ = false;  // they describe failure()
     return true;
 }
 
 void StepRunner::fail(Verdict verdict, const Step& step, std::string name,
                       const std::string& sentence) {
     failure_ = finding_for(verdict, step, std::move(name), sentence);
+    failed_step_ = &step;
 }
 
 std::string StepRunner::what_is_running() const {

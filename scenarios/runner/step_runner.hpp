@@ -60,6 +60,12 @@ class StepRunner {
 
     // Returns the failure of a step. No step runs after it.
     const std::optional<Finding>& failure() const { return failure_; }
+    // Returns the step of failure(). REQUIRES: there is a failure.
+    const Step* failed_step() const { return failed_step_; }
+    // Returns how many of the scenario's first steps have begun at least once.
+    std::size_t begun_count() const { return begun_count_; }
+    // Returns the servers that the step's condition or `via` selects now.
+    NodeSet servers_named_by(const Step& step) const;
     // Returns the first failure of each step with `ideally`. The steps go on after these.
     const std::vector<Finding>& missed_qualities() const { return missed_qualities_; }
     // With `lenient on`, returns the first step that failed and was skipped.
@@ -85,6 +91,7 @@ class StepRunner {
     // Returns the checks that looked at nothing and the loads that achieved nothing.
     std::vector<EmptyStep> empty_steps() const;
     Administrator& administrator() { return administrator_; }
+    const Administrator& administrator() const { return administrator_; }
     Selection& selection() { return selection_; }
     OperationId last_operation() const { return last_operation_; }
 
@@ -115,6 +122,7 @@ class StepRunner {
         const Step* step = nullptr;
         Time deadline;
         sim::Seq restart = 0;  // the request to start the nodes again; 0: they stay down
+        bool are_faults_lifted = false;
     };
     struct Forcing {
         const Step* step = nullptr;
@@ -150,6 +158,7 @@ class StepRunner {
     // Adds a step to the trace, or a round if `action` is null. It causes the next events.
     void announce(const std::string& text, int line, const Action* action);
     void wake_up();
+    bool may_skip_failure() const;
     void run_due_steps();
     void fall_asleep();
     bool can_continue();
@@ -158,7 +167,8 @@ class StepRunner {
     const kv::OperationResult* result_for(const Await& await) const;
     bool is_answered(const Answer& answer);
     bool is_elected(const Electing& electing);
-    bool has_stopped(const Stopping& stopping);
+    bool has_stopped(Stopping& stopping);
+    void lift_faults_of(NodeSet servers);
     bool is_behind_first_entry(NodeSet nodes) const;
     bool has_caught_up(const Lagging& lagging);
     // Takes a snapshot, or does an operation of the adapter, on each of the nodes.
@@ -233,10 +243,13 @@ class StepRunner {
     std::uint32_t open_operations_ = 0;      // operations without `->` that have no result yet
     std::uint64_t answered_operations_ = 0;  // operations without `->`
     std::optional<Finding> failure_;
+    const Step* failed_step_ = nullptr;
+    std::size_t begun_count_ = 0;
     std::optional<Finding> first_skipped_;
     std::vector<Finding> missed_qualities_;
     std::set<std::ptrdiff_t> missed_steps_;  // the indexes of their steps
     bool has_missed_answer_ = false;
+    bool has_wrong_answer_ = false;  // the step of failure() got an answer that it doesn't allow
     bool was_write_interrupted_ = false;  // by a change of leaders; only for the latest outcome
 };
 

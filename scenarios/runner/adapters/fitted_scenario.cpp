@@ -8,11 +8,10 @@
 #include <map>
 #include <utility>
 
-#include "raft/judge/table.hpp"
+#include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/conditions/message_counts.hpp"
 #include "scenarios/runner/faults/administrator.hpp"
 #include "scenarios/runner/guest_raft.hpp"
 
@@ -28,35 +27,6 @@ Exemption for_lack_of(Feature feature, std::string id, std::string what) {
 
 Exemption for_need(Feature feature, std::string what) {
     return for_lack_of(feature, fmt::format("needs.{}", row_of(feature).word), std::move(what));
-}
-
-// Returns the kinds of messages between servers that the faults of the scenario must hit.
-std::set<MessageKind> selected_kinds(const Scenario& scenario) {
-    std::set<MessageKind> kinds;
-    // A fault that is `just in case`, a precaution, is allowed to hit nothing.
-    for (const Step& step : scenario.steps) {
-        if (const auto* fault = std::get_if<FaultStep>(&step.action))
-            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault);
-                on_links && !fault->is_precaution)
-                kinds.insert(on_links->message_kind);
-        if (const auto* chaos = std::get_if<Chaos>(&step.action))
-            for (const ChaosClause& clause : chaos->clauses)
-                if (const auto* on_links = std::get_if<ChaosOnLinks>(&clause.action);
-                    on_links && !clause.is_precaution)
-                    kinds.insert(on_links->message_kind);
-    }
-    // `any` selects no kind, and requests and replies are messages of clients.
-    for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
-        kinds.erase(kind);
-    return kinds;
-}
-
-bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds) {
-    for (const std::uint8_t kind : kinds)
-        for (const NodeId from : cluster.servers())
-            for (const NodeId to : cluster.servers())
-                if (cluster.world().messages_sent(kind, from, to) > 0) return true;
-    return false;
 }
 
 }  // namespace
@@ -190,8 +160,8 @@ void FittedScenario::note_settings() {
         const bool is_switch = row.uses.guests.if_off.has_value();
         if (is_switch && std::any_of(versions.begin(), versions.end(), has_need))
             exemptions_.back().reason = "only one of the two versions can run with this value";
-        else if (!row.uses.guests.only_tunes && need != Feature::read_index)
-            has_missed_setting_ = true;
+        else
+            ignored_settings_.push_back(exemptions_.back().what);
     }
 }
 
@@ -221,22 +191,10 @@ bool FittedScenario::note_steps(const std::set<Feature>& lacking) {
     return !left_out.empty();
 }
 
-raft::Facts FittedScenario::differences(const Administrator& administrator,
-                                        const kv::Cluster& cluster) const {
-    raft::Facts facts{
-        {raft::FindingFact::request_refused, !administrator.refusal_of_a_step().empty()},
-        {raft::FindingFact::transfer_outvoted, administrator.has_outvoted_transfer()},
-        {raft::FindingFact::setting_missed, has_missed_setting_ && !written_.setup.requirements},
-        {raft::FindingFact::members_unknown,
-         !cluster.safety().findings().has({raft::Evidence::members})}};
-    if (has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)}))
-        for (const MessageKind kind : selected_kinds(scenario()))
-            if (!has_sent(cluster, kinds_of(kind))) facts.add(raft::FindingFact::kinds_unknown);
-    return facts;
-}
-
-bool FittedScenario::relies_on_undeclared_stall() const {
-    return relies_on_lacking(Feature::threads, scenario(), lacking());
+void FittedScenario::name_ignored_settings(Finding& finding) const {
+    if (ignored_settings_.empty()) return;
+    finding.sentence.insert(
+        0, fmt::format("this Raft ignores {}, and ", kv::joined(ignored_settings_)));
 }
 
 void FittedScenario::exempt(const Administrator& administrator,

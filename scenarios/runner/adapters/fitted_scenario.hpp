@@ -41,11 +41,9 @@ class FittedScenario {
     // their time limits from it. The factory gives the other servers the original range.
     kv::ConsensusFactory with_timeouts(kv::ConsensusFactory factory) const;
 
-    // Returns how the run differed from the written scenario, such as by a refused request or an
-    // ignored setting. These facts help to decide whether a finding counts.
-    raft::Facts differences(const Administrator& administrator, const kv::Cluster& cluster) const;
-    // Returns true if a crash must come during a stall, although the adapter declares no threads.
-    bool relies_on_undeclared_stall() const;
+    // Begins the sentence of a failed step with the settings that this Raft didn't get. They excuse
+    // nothing, because a scenario that relies on one can say so with `requires`.
+    void name_ignored_settings(Finding& finding) const;
     // Appends a note to `list` for each setting, step, or request that this Raft didn't get.
     void exempt(const Administrator& administrator, std::vector<Exemption>& list) const;
     // Returns a warning for each line of a chaos block that was left out, unless it was optional.
@@ -67,9 +65,8 @@ class FittedScenario {
     std::optional<Range<Duration>> usual_election_;  // the others' timeout, if one has its own
     std::vector<Exemption> exemptions_;
     std::vector<std::string> warnings_;
-    Labeler labeler_;  // of the appended steps
-    // The Raft ignores a setting on which steps may rely, such as `raft pre-vote`.
-    bool has_missed_setting_ = false;
+    Labeler labeler_;                            // of the appended steps
+    std::vector<std::string> ignored_settings_;  // each in quotes
 };
 
 }  // namespace whitewater::scenarios

@@ -1,6 +1,8 @@
 // Checks that under a stable leader, each member answers or refuses a fresh request.
 #include <fmt/format.h>
 
+#include <utility>
+
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/conditions/conditions.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -33,7 +35,34 @@ class EachMember final : public ServiceCheck {
         return is_late;
     }
 
+    // Goes on with the next member if this one has left. Otherwise, asks it again under the new
+    // leader.
+    bool resume() override {
+        if (cluster_.configuration().members().contains(waiting_.lowest()))
+            ++leader_changes_;
+        else
+            next_member();
+        restart();
+        return true;
+    }
+
   private:
+    // A request may be lost with its leader. But a member that answers nothing under this many
+    // leaders in a row has no excuse.
+    static constexpr int most_leaders = 3;
+
+    void next_member() {
+        waiting_.erase(waiting_.lowest());
+        has_read_ = false;
+        leader_changes_ = 0;
+    }
+
+    void restart() {
+        misses_ = 0;
+        elections_ = cluster_.elections();
+        limit_.restart();
+    }
+
     // Sends the present member a read or, once it has answered that, a write.
     void ask() {
         kv::Task task;
@@ -56,10 +85,8 @@ class EachMember final : public ServiceCheck {
         is_open_ = false;
         misses_ = result.ending == kv::OperationResult::Ending::timed_out ? misses_ + 1 : 0;
         if (misses_ > 0) return;
-        if (has_read_) waiting_.erase(waiting_.lowest());
-        has_read_ = !has_read_;
-        elections_ = cluster_.elections();
-        limit_.restart();
+        if (std::exchange(has_read_, true)) next_member();
+        restart();
     }
 
     Finding no_answer_finding() const {
@@ -71,7 +98,9 @@ class EachMember final : public ServiceCheck {
                                      to_text(cluster_.world().now()), name_of(member), misses_,
                                      has_read_ ? "writes" : "reads", describe(cluster_)));
         finding.servers = {member};
-        finding.facts = {{raft::FindingFact::leader_changed, cluster_.elections() != elections_},
+        const bool may_ask_again = leader_changes_ + 1 < most_leaders;
+        finding.facts = {{raft::FindingFact::leader_changed,
+                          may_ask_again && cluster_.elections() != elections_},
                          {raft::FindingFact::members_changed,
                           !cluster_.configuration().members().contains(member)}};
         return finding;
@@ -83,6 +112,7 @@ class EachMember final : public ServiceCheck {
     std::uint64_t elections_ = cluster_.elections();
     std::uint64_t operations_ = 0;
     int misses_ = 0;
+    int leader_changes_ = 0;  // that have excused the present member
     bool has_read_ = false;
     bool is_open_ = false;
 };

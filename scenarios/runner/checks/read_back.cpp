@@ -1,23 +1,32 @@
 // Reads the keys of a run again after its recovery.
+#include <fmt/format.h>
+
+#include <algorithm>
 #include <set>
 
+#include "kv/explanation/claims/phrases.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/runner/findings.hpp"
 
 namespace whitewater::scenarios {
 namespace {
 
 // n2 has lost the write of x in a crash, and nobody reads x afterwards. We can't look into a
 // guest's own store, so only a read can show that. A member may refuse, and then isn't asked again.
+// But some server must answer for each key.
 class ReadBack final : public ServiceCheck {
   public:
-    ReadBack(const Setup& setup, kv::Cluster& cluster)
+    ReadBack(const Setup& setup, kv::Cluster& cluster, Patience patience)
         : cluster_(cluster),
-          timeout_(RecoveryLimit(setup, cluster, Patience::usual).usual() / 8),
+          limit_(setup, cluster, patience),
+          timeout_(limit_.usual() / 8),
           waiting_(cluster.converging_members()) {
         constexpr std::size_t most_keys = 100;
         for (const auto& operation : cluster.operations().history().operations())
             if (keys_.size() < most_keys) keys_.emplace(operation.request.key);
         next_ = keys_.begin();
+        unread_ = keys_;
         if (cluster.operations().history().key_count() > most_keys)
             exemptions.push_back({"not_checked.read_back", "the final values of some keys",
                                   "only the first 100 are read again"});
@@ -25,10 +34,10 @@ class ReadBack final : public ServiceCheck {
 
     // Reads the next key from the present member, unless a read is still open. The answers go into
     // the history, whose check finds a lost write. Returns true once each member has answered all
-    // keys or failed one read.
+    // keys or failed one read, and no key is left without an answer.
     bool advance() override {
         if (is_open_) return false;
-        if (waiting_.is_empty() || keys_.empty()) return true;
+        if (waiting_.is_empty() || keys_.empty()) return unread_.empty() || insist();
         kv::Task task;
         task.via = waiting_.lowest();
         const Key run_key = Key(cluster_.settings().seed).with("read back");
@@ -37,32 +46,73 @@ class ReadBack final : public ServiceCheck {
         task.timeout = timeout_;
         task.done = [this](const kv::OperationResult& result) {
             is_open_ = false;
+            limit_.restart();
+            const bool is_answered = result.ending == kv::OperationResult::Ending::answered;
+            if (is_answered) unread_.erase(*next_);
             // After an answer, the same member gets the next key. After its last key or a failed
             // read, the next member starts with the first key.
-            if (result.ending == kv::OperationResult::Ending::answered && ++next_ != keys_.end())
-                return;
+            if (is_answered && ++next_ != keys_.end()) return;
             waiting_.erase(waiting_.lowest());
             next_ = keys_.begin();
         };
-        is_open_ = true;
-        const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
-        cluster_.submit(first_client_ordinal, std::move(task));
+        submit(std::move(task));
         return false;
     }
 
   private:
+    // Asks any server for a key that no member has answered. Returns true if the time is up, which
+    // sets `failure`.
+    bool insist() {
+        const std::string& key = *unread_.begin();
+        if (cluster_.world().now() >= limit_.deadline()) {
+            failure = found_now(
+                make_finding(Verdict::liveness, "recovery.no_reads",
+                             fmt::format("the cluster had recovered, but by {}, no server had "
+                                         "answered a read of {}: {}",
+                                         to_text(cluster_.world().now()), kv::shortened(key),
+                                         describe(cluster_))),
+                cluster_.world());
+            return true;
+        }
+        kv::Task task;
+        task.op = {Key(cluster_.settings().seed).with("read again").with(++retries_).bits() | 1};
+        task.request = kv::Request::get(key);
+        task.timeout = timeout_;
+        task.patience = std::int64_t{1} << std::min(misses_, 3);  // a slow Raft must not be swamped
+        task.done = [this](const kv::OperationResult& result) {
+            is_open_ = false;
+            misses_ = result.ending == kv::OperationResult::Ending::answered ? 0 : misses_ + 1;
+            if (misses_ > 0) return;
+            unread_.erase(unread_.begin());
+            limit_.restart();
+        };
+        submit(std::move(task));
+        return false;
+    }
+
+    void submit(kv::Task task) {
+        is_open_ = true;
+        const auto first_client_ordinal = cluster_.clients().lowest().value - client(0).value;
+        cluster_.submit(first_client_ordinal, std::move(task));
+    }
+
     kv::Cluster& cluster_;
+    RecoveryLimit limit_;  // for a key that no member has answered
     Duration timeout_;
     NodeSet waiting_;  // the lowest one is being asked
     std::set<std::string> keys_;
     std::set<std::string>::const_iterator next_;
+    std::set<std::string> unread_;
+    std::uint64_t retries_ = 0;
+    int misses_ = 0;
     bool is_open_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster) {
-    return std::make_unique<ReadBack>(setup, cluster);
+std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster,
+                                             Patience patience) {
+    return std::make_unique<ReadBack>(setup, cluster, patience);
 }
 
 }  // namespace whitewater::scenarios

@@ -57,9 +57,11 @@ std::unique_ptr<ServiceCheck> check_each_voter(const Setup& setup, kv::Cluster& 
 // outlive it.
 std::unique_ptr<ServiceCheck> check_each_member(const Setup& setup, kv::Cluster& cluster);
 
-// Returns a check that reads the run's keys through each member. It never fails by itself, but puts
-// the reads into the history, where they reveal writes that a guest's state machine has lost.
-std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster);
+// Returns a check that reads the run's keys through each member. It fails only if no server answers
+// for a key. The reads go into the history, where they reveal writes that a guest's state machine
+// has lost.
+std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cluster,
+                                             Patience patience);
 
 // Returns a check that the last write which the leader accepted in its term commits by the
 // deadline. Unlike the others, it runs right after the repairs, because the next write would hide a

@@ -182,11 +182,8 @@ bool Administrator::advance(Job& job) {
     if (const auto feature = refuse(job)) return end(job, std::string(row_of(*feature).if_lacking));
     for (const NodeId id : ((job.who | job.learners) & cluster_.world().lost_disks().all())) {
         if (job.kind == Kind::remove || cluster_.replace(id)) continue;
-        const std::string why =
-            name_of(id) + " had lost its disk, and its old vote could still count";
-        if (job.step != nullptr)
-            refusal_of_a_step_ = fmt::format("'{}' was left out: {}", job.step->text, why);
-        return end(job, why);
+        if (job.step != nullptr) refused_servers_ = refused_servers_ | job.who | job.learners;
+        return end(job, name_of(id) + " had lost its disk, and its old vote could still count");
     }
     if (cluster_.world().now() < job.next_try) return false;
     // n3 has the lowest priority, so each try only deposes the leader. The cluster must still
@@ -294,7 +291,7 @@ std::optional<Feature> Administrator::refuse(const Request& request) {
     if (!feature) return std::nullopt;
     avoided_.insert(*feature);
     if (request.step != nullptr)
-        refusal_of_a_step_ = "a step asks for a membership change that this Raft doesn't allow";
+        refused_servers_ = refused_servers_ | request.who | request.learners;
     return feature;
 }
 

@@ -35,8 +35,8 @@ class Administrator : public sim::Actor {
     void avoid(std::set<Feature> lacking) { lacking_ = std::move(lacking); }
     // Returns the features for whose lack a request was refused.
     const std::set<Feature>& avoided() const { return avoided_; }
-    // Returns why a step's request was given up for the sake of another Raft; empty if none was.
-    const std::string& refusal_of_a_step() const { return refusal_of_a_step_; }
+    // Returns the servers in the steps' requests that were given up for the sake of another Raft.
+    NodeSet refused_servers() const { return refused_servers_; }
     // Returns true if a transfer has begun an election, but hasn't made its target lead.
     bool has_outvoted_transfer() const;
 
@@ -98,7 +98,7 @@ class Administrator : public sim::Actor {
     bool has_given_up_transfer_ = false;
     std::set<Feature> lacking_;
     std::set<Feature> avoided_;
-    std::string refusal_of_a_step_;
+    NodeSet refused_servers_;
     Time next_restart_;
     NodeSet demoted_;  // some `members` request has named them as learners
     NodeSet removed_;  // some leader was asked to remove them

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/runner/adapters/stacks.hpp"
+#include "scenarios/runner/adapters/unmet_steps.hpp"
 #include "scenarios/runner/checks/vacuity_check.hpp"
 #include "scenarios/runner/checks/void_checks.hpp"
 #include "scenarios/runner/findings.hpp"
@@ -37,16 +38,24 @@ void RunLoop::add_limit_exceeded(Time limit) {
 }
 
 void RunLoop::add_failed_step(const Finding& finding) {
+    // A shutdown needs no leader, so a cluster that can't elect one doesn't explain it.
     const bool has_waited = finding.verdict == Verdict::liveness || steps_.has_missed_answer();
-    add_of_step(finding, has_waited ? facts_of_stall(cluster_) : raft::Facts{});
+    const bool needs_leader = has_waited && finding.name != "stop";
+    add_of_step(finding, needs_leader ? facts_of_stall(cluster_) : raft::Facts{});
 }
 
+// Adds the failure of a step, or the finding that a line had no effect.
 void RunLoop::add_of_step(Finding finding, raft::Facts facts) {
     if (finding.at == formed_at_ && steps_.has_failed_on_election())
         facts.add(raft::FindingFact::elected_while_forming);
-    if (!features_.has_seen_stall() && fitted_.relies_on_undeclared_stall())
-        facts.add(raft::FindingFact::never_stalled);
-    finding.facts.add(facts | fitted_.differences(steps_.administrator(), cluster_));
+    finding.facts.add(facts);
+    UnmetSteps{fitted_, steps_, cluster_, features_.has_seen_stall()}.explain(finding);
+    fitted_.name_ignored_settings(finding);
+    judge_.admit(std::move(finding), result_);
+}
+
+void RunLoop::add_with(raft::FindingFact fact, Finding finding) {
+    finding.facts.add(fact);
     judge_.admit(std::move(finding), result_);
 }
 
@@ -69,10 +78,11 @@ void RunLoop::conclude() {
     for (Finding& finding : failed_checks(cluster_)) add(std::move(finding));
     add_history();
     for (const Finding& finding : steps_.missed_qualities())
-        add_of_step(finding, raft::FindingFact::quality);
+        add_with(raft::FindingFact::quality, finding);
     if (result_.findings.empty() && !safety.findings().has({raft::Evidence::members}))
-        add_of_step(make_finding(Verdict::expectation, "members.unknown",
-                                 "no votes or copies were counted after the first change"));
+        add_with(raft::FindingFact::members_unknown,
+                 make_finding(Verdict::expectation, "members.unknown",
+                              "no votes or copies were counted after the first change"));
     check_vacuity();
     if (auto finding = unobserved_violation(cluster_.operations(), result_.findings))
         add(std::move(*finding));
@@ -135,7 +145,7 @@ void RunLoop::collect_exemptions() {
         list.push_back({"not_checked.recovery", "recovery", "the scenario has `liveness off`"});
     if (scenario_.setup.raft.audit && !judge_.fails_on_advice())
         list.push_back({"not_checked.audit", "the audit", "it gives only advice"});
-    if (const auto& step = steps_.first_skipped()) add_of_step(*step, raft::FindingFact::lenient);
+    if (const auto& step = steps_.first_skipped()) add_with(raft::FindingFact::lenient, *step);
     fitted_.exempt(steps_.administrator(), list);
     exempt_void(cluster_, list);
     exempt_lost_writes(cluster_.operations(), list);

@@ -29,7 +29,8 @@ void RunLoop::check_liveness() {
     if (!result_.figures.recovery || cluster_.first_property()) return;
     // Only a recovery shows that nothing but a later write was missing.
     if (open_write->failure) return judge_.admit(*open_write->failure, result_);
-    if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_))) return;
+    if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_, judge_.patience())))
+        return;
     if (is_thorough && !passes(*check_each_member(setup, cluster_))) return;
     if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
 }

@@ -84,6 +84,7 @@ class RunLoop {
     void add_limit_exceeded(Time limit);
     void add_failed_step(const Finding& finding);
     void add_of_step(Finding finding, raft::Facts facts = {});
+    void add_with(raft::FindingFact fact, Finding finding);
     bool has_waited_in_vain() const;
     void conclude();
     void check_vacuity();

@@ -99,6 +99,13 @@ std::optional<Swarm> swarm_for_opening(const Scenario& opening, Swarm swarm) {
     return swarm;
 }
 
+// Lets a step wait for its operation without judging the outcome. If `c1 put x 1 -> ok` times out
+// in a variant, a correct Raft may fail `c1 get x -> 1`. The linearizability check judges that
+// read.
+void allow_any(std::vector<Outcome>& outcomes) {
+    if (!outcomes.empty()) outcomes = {{Outcome::Kind::any_outcome, ""}};
+}
+
 // Returns a random variant of a handwritten step, or nullopt to leave it out. Assertions are
 // dropped, because they needn't hold in a variant, and so is one of twelve faults and requests.
 // Waits, repetitions, and loads get other lengths, and are kept short.
@@ -113,8 +120,11 @@ std::optional<Action> varied(Action action, const Draws& draws) {
     if (auto* wait = std::get_if<Wait>(&action))
         wait->lasting =
             two_digits(std::min(wait->lasting, longest_step) * draws.any_of({1, 4, 4, 4, 8}) / 4);
-    if (auto* await = std::get_if<Await>(&action))
+    if (auto* operation = std::get_if<ClientOperation>(&action)) allow_any(operation->outcomes);
+    if (auto* await = std::get_if<Await>(&action)) {
         await->within = std::min(await->within, longest_step);
+        if (auto* test = std::get_if<HasOutcome>(&await->condition.test)) allow_any(test->outcomes);
+    }
     if (auto* repeat = std::get_if<Repeat>(&action)) repeat->times = draws.between(1, 3);
     if (auto* load = std::get_if<Load>(&action)) {
         load->every.max = std::max(load->every.max, shortest_think_time * 2);

@@ -123,6 +123,24 @@ TEST(AFaultForOneKindOfMessage, ProvesNothingIfTheRaftNamesNoKinds) {
     EXPECT_EQ(play(steps + "expect log of deaf holds 1\n").verdict, Verdict::expectation);
 }
 
+TEST(AFaultForOneKindOfMessage, ExcusesNoMissingProgress) {
+    const std::string steps = "nodes 3\nelect n1\ndrop append_entries from n1 to n3\n";
+    const auto verdict_with = [&](const std::string& more) {
+        return play(steps + more, with<NamesNoKinds>(1)).verdict;
+    };
+    EXPECT_EQ(verdict_with("c1 get x -> 99\n"), Verdict::expectation);
+    EXPECT_EQ(verdict_with("c1 put x 1\nawait store of n2 holds x = 1 within 1ms\n"),
+              Verdict::liveness);
+    EXPECT_EQ(verdict_with("wait 1s\n"), Verdict::vacuous);
+}
+
+TEST(AFaultForOneKindOfMessage, ExcusesNoEarlierStep) {
+    const RunResult result =
+        play("nodes 3\nelect n1\nexpect n2 is leader\ndrop append_entries from n1 to n3\n",
+             with<NamesNoKinds>(1));
+    EXPECT_EQ(result.verdict, Verdict::expectation) << complaint(result);
+}
+
 // The kinds of changes that some runs with random requests committed.
 struct Changes {
     explicit Changes(const ww_raft& raft) {
@@ -178,6 +196,20 @@ TEST(AStepThatViolatesANeed, IsRefusedEvenIfOnlyTheRunShowsThat) {
                            "wait 1s\nexpect members = n1 n2 n3\n"));
     EXPECT_EQ(result.verdict, Verdict::vacuous) << complaint(result);
     EXPECT_EQ(exempt(result), "step.failed needs.reused-ids ");
+}
+
+TEST(AStepThatViolatesANeed, ExcusesOnlyTheProgressThatItPrevents) {
+    const auto verdict_with = [](const std::string& last) {
+        const std::string steps =
+            "nodes 3\nelect n1\nlet gone = follower\nremove gone\nadd gone\nwait 1s\n";
+        return run_as(declaring(all_changes | WW_ALWAYS_PRE_VOTE, WW_NEEDS_NEW_IDS),
+                      scenario_of(steps + "c1 put x 1 -> ok\n" + last))
+            .verdict;
+    };
+    EXPECT_EQ(verdict_with("await store of gone holds x = 1 within 1s\n"), Verdict::vacuous);
+    EXPECT_EQ(verdict_with("crash n1\nc1 get x -> 1\n"), Verdict::vacuous);
+    EXPECT_EQ(verdict_with("await store of all holds x = 2 within 1s\n"), Verdict::liveness);
+    EXPECT_EQ(verdict_with("c1 get x -> 2\n"), Verdict::expectation);
 }
 
 }  // namespace

@@ -86,6 +86,20 @@ TEST(OwnState, IsReadBackThroughEachMember) {
     EXPECT_EQ(served("c1 put x 1 via n1 -> ok\n", {follower_forgets}), "linearizability.no_order");
 }
 
+TEST(OwnState, MustLetSomeServerAnswerForEachKey) {
+    const auto refusing_up_to = [](std::uint32_t last) {
+        return ToyServer::Script{[last](ToyServer& server, const ww_event& event) {
+            const bool reads_x =
+                event.request->kind == WW_GET && ToyServer::text(event.request->key) == "x";
+            if (reads_x && server.id <= last)
+                return server.harness->refuse(server.harness, event.id, 0);
+            server.execute(event);
+        }};
+    };
+    EXPECT_EQ(served("c1 put x 1 via n1 -> ok\n", refusing_up_to(1)), "passed");
+    EXPECT_EQ(served("c1 put x 1 via n1 -> ok\n", refusing_up_to(2)), "recovery.no_reads");
+}
+
 TEST(OwnState, IsNotBlamedForAWriteThatMeetsANewLeader) {
     ToyServer::Script silent =
         with_writes([](ToyServer&, const ww_event&) { ToyServer::data["was asked"]; });
@@ -249,6 +263,8 @@ TEST(AimedCrashes, AreNotApplicableIfNoThreadEverStalls) {
     const std::string steps = "kill n2 during stall #2\ndo compact on n2\nwait 20ms\n";
     EXPECT_EQ(served(steps), "not_applicable.step");
     EXPECT_EQ(served(steps + "expect n2 is down\n"), "not_applicable.step");
+    EXPECT_TRUE(served(steps + "c1 get x -> 99\n").starts_with("outcome."));
+    EXPECT_TRUE(served("expect n2 is down\n" + steps).starts_with("expect."));
 
     // One stall shows that the scenario suits this Raft, so its mistake counts.
     const auto stalls = [](ToyServer& server, const ww_event& event) {

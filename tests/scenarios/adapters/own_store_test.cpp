@@ -219,6 +219,28 @@ TEST(OwnStore, MayFinishItsWorkWhenItIsStopped) {
     EXPECT_EQ(toy_findings(steps, {.tick = append_lazily}), "stop.endless_shutdown");
 }
 
+TEST(Lenient, DoesNotForgiveAnEndlessShutdown) {
+    EXPECT_EQ(toy_findings("lenient on\nwait 250ms\nstop n1\n", {.tick = &ToyStore::append}),
+              "stop.endless_shutdown");
+}
+
+// The server ends at its next tick, which a frozen clock never brings.
+TEST(Lenient, LiftsTheFaultsOfAServerThatCannotStop) {
+    const auto findings_with = [](const std::string& setup) {
+        bool is_closing = false;
+        const auto tick = [&](ToyStore& store) {
+            if (is_closing) store.harness->leave(store.harness);
+        };
+        const auto other = [&](ToyStore&, const ww_event& event) {
+            is_closing = is_closing || event.kind == WW_SHUT_DOWN;
+        };
+        return toy_findings(setup + "wait 250ms\nclock n1 freezes\nstop n1\nexpect n1 is down\n",
+                            {.tick = tick, .other = other});
+    };
+    EXPECT_EQ(findings_with("lenient on\n"), "");
+    EXPECT_EQ(findings_with(""), "stop.endless_shutdown");
+}
+
 TEST(OwnStore, BlamesTheAdapterForAChangeThatItDidNotReport) {
     const std::vector<std::function<void(const std::filesystem::path&)>> changes = {
         [](const auto& folder) { std::ofstream(folder / "other") << 'x'; },

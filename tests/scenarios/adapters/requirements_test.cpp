@@ -127,37 +127,22 @@ TEST(Settings, GiveASlowRaftLongerTimeoutsAndDeadlines) {
 // Only a Raft with CheckQuorum passes.
 const std::string steps_down = "elect n1\nisolate n1\nawait n1 is follower within 2s\n";
 
-TEST(AFailedStep, IsNotApplicableIfItMayRelyOnASettingThatTheRaftDidNotGet) {
+TEST(AFailedStep, FailsAndNamesTheSettingsThatTheRaftDidNotGet) {
     const RunResult result = run_as(declaring(WW_NEVER_CHECK_QUORUM),
-                                    scenario_of("raft check-quorum on\n" + steps_down));
-    EXPECT_EQ(result.verdict, Verdict::vacuous) << complaint(result);
-    EXPECT_EQ(exempt(result), "step.failed setting.check-quorum ");
-    EXPECT_TRUE(result.figures.recovery);
+                                    scenario_of("raft check-quorum on batch 1\n" + steps_down));
+    EXPECT_EQ(result.verdict, Verdict::liveness) << complaint(result);
+    EXPECT_TRUE(complaint(result).starts_with(
+        "this Raft ignores 'raft check-quorum' and 'raft batch', and 'await n1 is follower"))
+        << complaint(result);
+    EXPECT_EQ(exempt(result), "setting.check-quorum setting.batch ");
 }
 
-TEST(AFailedStep, CountsOtherwise) {
+TEST(AFailedStep, CountsWhateverTheSettings) {
     for (const char* setup : {"", "raft batch 1\n", "raft check-quorum off\n",
                               "raft check-quorum on\nrequires nothing\n"})
         EXPECT_EQ(run_as(declaring(WW_NEVER_CHECK_QUORUM), scenario_of(setup + steps_down)).verdict,
                   Verdict::liveness)
             << setup;
-}
-
-// Otherwise, its steps would count only for a Raft that obeys everything.
-TEST(TheLibrary, SaysWhatItRequiresWhereASettingCouldExcuseAStep) {
-    const std::filesystem::path library = testing::project_file("scenarios/library");
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(library)) {
-        if (entry.path().extension() != ".scenario") continue;
-        Scenario scenario = scenario_of(testing::read_file(entry.path()));
-        const bool is_shown = entry.path().parent_path().filename() == "demos";
-        if (scenario.setup.requirements || scenario.setup.mutation || is_shown ||
-            std::none_of(scenario.steps.begin(), scenario.steps.end(), condition_of))
-            continue;
-        for (const SettingRow& row : setting_rows(scenario.setup))
-            EXPECT_FALSE(writes(scenario, row.setting) && feature_for(row) &&
-                         !row.uses.guests.only_tunes && row.setting != Setting::log)
-                << entry.path() << ": " << row.words;
-    }
 }
 
 TEST(JustWith, LeavesAStepOutOnlyForARaftThatLacksTheFeature) {

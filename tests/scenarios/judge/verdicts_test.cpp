@@ -1,6 +1,8 @@
 // The rows of the judge's table that are about steps, recovery, and whole runs.
 #include <gtest/gtest.h>
 
+#include <utility>
+
 #include "scenarios/runner/checks/liveness_phase.hpp"
 #include "scenarios/runner/checks/service_check.hpp"
 #include "scenarios/runner/cluster_settings.hpp"
@@ -169,6 +171,62 @@ TEST(Verdicts, AProbeEndsWhenItsPremiseIsGone) {
             raft::ChangeMembers{raft::Configuration(cluster.servers() - NodeSet::of(silent))});
     };
     EXPECT_EQ(exempt(probed(remove)), "recovery.members_changed ");
+}
+
+// n4 and n5 answer nothing. `meanwhile` acts whenever the check begins to wait for one of them.
+RunResult probed_to_the_end(const std::function<void(kv::Cluster&)>& meanwhile) {
+    const scenarios::Setup setup = scenario_of("nodes 7\nwait 1s\n").setup;
+    kv::Cluster cluster(cluster_settings(setup, 1));
+    cluster.world().inject(sim::OnMachines{NodeSet::of(node(4)) | NodeSet::of(node(5)), Pause{}});
+    while (!cluster.lasting_leader()) cluster.step();
+    const auto check = check_each_member(setup, cluster);
+    RunResult result;
+    do {
+        const Time moment = cluster.world().now() + seconds(1);
+        for (bool has_acted = false; !check->advance(); cluster.step())
+            if (cluster.world().now() >= moment && !std::exchange(has_acted, true))
+                meanwhile(cluster);
+        Judge{}.admit(std::exchange(check->failure, std::nullopt).value(), result);
+    } while (result.findings.empty() && check->resume());
+    return result;
+}
+
+TEST(Verdicts, NewLeadersExcuseASilentMemberOnlyTwice) {
+    const RunResult result = probed_to_the_end([](kv::Cluster& cluster) {
+        cluster.world().inject(sim::OnMachines{NodeSet::of(*cluster.lasting_leader()), Crash{}},
+                               seconds(1));
+    });
+    EXPECT_EQ(exempt(result), "recovery.each_member recovery.each_member ");
+    EXPECT_EQ(result.findings.at(0).servers.at(0), node(4));
+}
+
+TEST(Verdicts, AMemberThatLeavesExcusesNoOther) {
+    const RunResult result = probed_to_the_end([](kv::Cluster& cluster) {
+        const raft::Configuration rest(cluster.servers() - NodeSet::of(node(4)));
+        cluster.ask(*cluster.lasting_leader(), raft::ChangeMembers{rest});
+    });
+    EXPECT_EQ(exempt(result), "recovery.members_changed ");
+    EXPECT_EQ(result.findings.at(0).servers.at(0), node(5));
+}
+
+// n2 applies the write first, but n1 acknowledges it only after the read.
+TEST(Verdicts, AReadMayMissAWriteThatOnlyAnotherServerHasApplied) {
+    const RunResult result = play(
+        "nodes 3\nclients 2\nraft reads local\nelect n1\nc1 put x 1 -> ok\n"
+        "apply n1 slow by 200ms\nc1 put x 2 via n1\nawait store of n2 holds x = 2 within 150ms\n"
+        "c2 get x via n1 -> 1\n");
+    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
+    EXPECT_NE(result.warnings.at(0).find("no client noticed"), std::string::npos);
+}
+
+TEST(Verdicts, LostDisksExcuseNoViolation) {
+    Scenario scenario = in_library("bug_demos/ack_before_fsync");
+    scenario.steps.push_back(scenario_of("wipe all\n").steps.at(0));
+    RunOptions options;
+    options.seed = scenario.setup.seed;
+    const RunResult result = run(scenario, options);
+    EXPECT_EQ(result.verdict, Verdict::safety);
+    EXPECT_NE(exempt(result).find("void.lost_disks"), std::string::npos);
 }
 
 }  // namespace

@@ -42,6 +42,15 @@ TEST(Lenient, StillChecksWhatMustHold) {
               (Ids{"expect", "exempt step.skipped"}));
 }
 
+TEST(Lenient, ForgivesAMissingAnswerButNoWrongOne) {
+    const std::string write = "lenient on\nc1 put x 1 -> ok\n";
+    for (const char* wrong : {"c1 get x -> 2\n", "c1 get x -> none\n", "c1 cas x 2 3 -> ok\n",
+                              "c1 get x as read\nawait read -> 2 within 1s\n"})
+        EXPECT_EQ(outcomes_of(write + wrong), Ids{"outcome"}) << wrong;
+    for (const char* missing : {"c1 get x via follower -> 1\n", "crash all\nc1 get x -> 1\n"})
+        EXPECT_EQ(outcomes_of(write + missing), Ids{"exempt step.skipped"}) << missing;
+}
+
 TEST(Lenient, TakesNoLateAnswerForThatOfTheNextOperation) {
     EXPECT_EQ(outcomes_of("lenient on\nc1 put x 1 -> ok within 1ms\nc1 put x 2 -> ok\n"
                           "expect committed 2\n"),

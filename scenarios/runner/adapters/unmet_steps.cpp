@@ -1,0 +1,164 @@
+// Links a failed step to the earlier steps that the Raft couldn't meet.
+//
+// Say `drop append_entries from all to n3` drops nothing, because the adapter names no kinds. Then
+// a correct Raft fails `expect log of n3 lacks 1`, so that step isn't applicable. But a fault that
+// never happened doesn't explain why `await store of all holds x = 1` times out, so that one fails.
+// See AFaultForOneKindOfMessage.ExcusesNoMissingProgress.
+#include "scenarios/runner/adapters/unmet_steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "raft/judge/table.hpp"
+#include "scenarios/language/applicability.hpp"
+#include "scenarios/runner/cluster_settings.hpp"
+
+namespace whitewater::scenarios {
+
+namespace {
+
+// What a step demands, as far as that decides which unmet step can explain its failure.
+enum class StepDemand : std::uint8_t {
+    effect,    // only that it can be carried out: its selector matches, or its fault hits something
+    members,   // who is a member
+    roles,     // who leads, campaigns, or is down, and in which term
+    absence,   // that an entry or an answer doesn't arrive, or how many messages and faults do
+    progress,  // that an entry or the right answer arrives
+};
+
+StepDemand demand_of(const std::vector<Outcome>& outcomes) {
+    const bool wants_no_answer =
+        std::all_of(outcomes.begin(), outcomes.end(), [](const Outcome& outcome) {
+            return outcome.kind == Outcome::Kind::refused || outcome.kind == Outcome::Kind::timeout;
+        });
+    return wants_no_answer ? StepDemand::absence : StepDemand::progress;
+}
+
+// Returns what a step demands if it wants this test to hold.
+struct DemandOfTest {
+    using enum StepDemand;
+    StepDemand operator()(const MembersAre&) const { return members; }
+    StepDemand operator()(const IsJoint&) const { return members; }
+    StepDemand operator()(const HasRole& test) const {
+        return test.role == Role::voter || test.role == Role::learner ? members : roles;
+    }
+    StepDemand operator()(const HasLeader& test) const { return test.among ? roles : progress; }
+    StepDemand operator()(const LeaderCount&) const { return roles; }
+    StepDemand operator()(const TermIs&) const { return roles; }
+    StepDemand operator()(const LogIs&) const { return roles; }
+    StepDemand operator()(const LogHas& test) const {
+        return test.presence == Presence::lacks ? absence : progress;
+    }
+    StepDemand operator()(const StoreLacks&) const { return absence; }
+    StepDemand operator()(const MessageCount&) const { return absence; }
+    StepDemand operator()(const Fired&) const { return absence; }
+    StepDemand operator()(const HasOutcome& test) const { return demand_of(test.outcomes); }
+    template <class Test>
+    StepDemand operator()(const Test&) const {
+        return StepDemand::progress;
+    }
+};
+
+// `step` is null if the finding says that a line had no effect.
+StepDemand demand_of(const Finding& finding, const Step* step) {
+    using enum StepDemand;
+    if (finding.id.starts_with("vacuity_check.no_success")) return progress;
+    if (step == nullptr || finding.name == "selector") return effect;
+    if (std::holds_alternative<Elect>(step->action)) return roles;
+    if (const auto* operation = std::get_if<ClientOperation>(&step->action))
+        return demand_of(operation->outcomes);
+    const Condition* condition = condition_of(*step);
+    if (condition == nullptr) return progress;
+    const StepDemand demand = std::visit(DemandOfTest{}, condition->test);
+    if (finding.name != "never") return demand;
+    if (demand == progress) return absence;
+    return demand == absence && !std::holds_alternative<MessageCount>(condition->test) ? progress
+                                                                                       : demand;
+}
+
+// Returns the kinds of messages between servers that the faults of the scenario must hit.
+std::set<MessageKind> selected_kinds(const Scenario& scenario) {
+    std::set<MessageKind> kinds;
+    // A fault that is `just in case`, a precaution, is allowed to hit nothing.
+    for (const Step& step : scenario.steps) {
+        if (const auto* fault = std::get_if<FaultStep>(&step.action))
+            if (const auto* on_links = std::get_if<OnLinks>(&fault->fault);
+                on_links && !fault->is_precaution)
+                kinds.insert(on_links->message_kind);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& clause : chaos->clauses)
+                if (const auto* on_links = std::get_if<ChaosOnLinks>(&clause.action);
+                    on_links && !clause.is_precaution)
+                    kinds.insert(on_links->message_kind);
+    }
+    // `any` selects no kind, and requests and replies are messages of clients.
+    for (const MessageKind kind : {MessageKind::any, MessageKind::request, MessageKind::reply})
+        kinds.erase(kind);
+    return kinds;
+}
+
+bool has_sent(const kv::Cluster& cluster, const std::vector<std::uint8_t>& kinds) {
+    for (const std::uint8_t kind : kinds)
+        for (const NodeId from : cluster.servers())
+            for (const NodeId to : cluster.servers())
+                if (cluster.world().messages_sent(kind, from, to) > 0) return true;
+    return false;
+}
+
+bool selects_unnamed_kind(const Scenario& scenario, const kv::Cluster& cluster) {
+    if (!has_sent(cluster, {static_cast<std::uint8_t>(raft::MessageKind::other)})) return false;
+    const std::set<MessageKind> kinds = selected_kinds(scenario);
+    return std::any_of(kinds.begin(), kinds.end(),
+                       [&](MessageKind kind) { return !has_sent(cluster, kinds_of(kind)); });
+}
+
+// Returns true if the refusal of a request keeps the step from seeing progress. After a refused
+// `add n4`, n4 gets no entries. After a refused `remove n2`, `crash n2` may leave no majority.
+bool is_stalled_by_refusal(const Step& step, const UnmetSteps& run) {
+    const kv::Cluster& cluster = run.cluster;
+    const NodeSet outsiders =
+        run.steps.administrator().refused_servers() - cluster.configuration().members();
+    return !(run.steps.servers_named_by(step) & outsiders).is_empty() ||
+           !cluster.membership().is_met_by(cluster.up());
+}
+
+bool awaits_convergence(const Step* step) {
+    const Condition* condition = step == nullptr ? nullptr : condition_of(*step);
+    return condition != nullptr && std::holds_alternative<Converged>(condition->test);
+}
+
+}  // namespace
+
+void UnmetSteps::explain(Finding& finding) const {
+    using enum raft::FindingFact;
+    using enum StepDemand;
+    const Step* step = finding.verdict == Verdict::vacuous ? nullptr : steps.failed_step();
+    Scenario begun = fitted.scenario();
+    begun.steps.resize(steps.begun_count());
+    // The effects are judged at the end, when later steps have run, too.
+    if (step == nullptr)
+        std::erase_if(begun.steps,
+                      [&](const Step& later) { return later.at.line > finding.where.line; });
+
+    const StepDemand demand = demand_of(finding, step);
+    const auto note = [&](raft::FindingFact fact, bool can_explain) {
+        if (can_explain) return finding.facts.add(fact);
+        if (const raft::JudgeRow* row = raft::row_for("", fact, cluster.settings().traits))
+            finding.sentence += fmt::format("; note that {}", row->reason);
+    };
+    const Administrator& administrator = steps.administrator();
+    if (!administrator.refused_servers().is_empty())
+        note(request_refused,
+             demand != progress || (step != nullptr && is_stalled_by_refusal(*step, *this)));
+    if (selects_unnamed_kind(begun, cluster)) note(kinds_unknown, demand != progress);
+    if (!has_seen_stall && relies_on_lacking(Feature::threads, begun, fitted.lacking()))
+        note(never_stalled, demand != progress && demand != members);
+    if (administrator.has_outvoted_transfer())
+        note(transfer_outvoted, demand == effect || demand == roles);
+    // `converged` compares the members, and `all` selects them.
+    if (!cluster.safety().findings().has({raft::Evidence::members}))
+        note(members_unknown, demand == effect || demand == members || awaits_convergence(step));
+}
+
+}  // namespace whitewater::scenarios
