@@ -75,6 +75,19 @@ TEST(LivenessPhase, FailsARaftThatNeverAnswersARead) {
               "recovery.no_reads");
 }
 
+// Each scenario demands less of the recovery, or gives it more time.
+TEST(LivenessPhase, HasNoExemptionForARaftThatNeverRecovers) {
+    const std::string slow = "elect n1\nslow n1 -> n2 by 15s\nwait 100ms\n";
+    for (const std::string& text : std::vector<std::string>{
+             "liveness core\nwait 1s\n", "elect n1\nwipe n2\n", slow,
+             "raft pre-vote off\nelect n1\nisolate n3\nremove n3\nwait 1s\n",
+             "spares 1\n" + slow + "add n4\n", "clients 2\nraft session-expiry 3\n" + slow,
+             "network latency 10ms\nclient timeout 30ms\nwait 1s\n",
+             "nodes 2\nliveness cut-off\nwait 1s\n"})
+        EXPECT_EQ(play(text, ignoring_reads_until(seconds(360'000))).verdict, Verdict::liveness)
+            << text;
+}
+
 TEST(LivenessPhase, WritesAgainAfterAReadHasFailed) {
     const RunResult result = play("nodes 1\nwait 1s\n", ignoring_reads_until(seconds(3)));
     EXPECT_EQ(first_id(result), "");

@@ -133,7 +133,7 @@ TEST(Explore, DoesNotPassIfItsDiskIsFull) {
         return --left > 0 ? FileCalls().write(to, bytes, size) : -1;
     };
     const CommandResult result = explore({"--swarm", "--seeds", "1..20", "--out", out});
-    expect_result(result, output_failed, "No space left");
+    expect_result(result, 74, "No space left");
     EXPECT_EQ(result.out.find("campaign.unfinished"), std::string::npos) << result.out;
     file_calls() = FileCalls();
     expect_result(explore({"--resume", out}), 0, "passed: 20 runs");

@@ -8,6 +8,7 @@
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/verdict/excuses.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -21,10 +22,16 @@ const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeat
                                                                              : &found->second;
 }
 
-// Returns why a search without failures has still proved nothing: no run passed, no operation was
-// answered, or a declared feature never worked although enough runs asked for it.
+// Returns why a search without failures has still proved nothing: an excuse is unknown, no run
+// passed, no operation was answered, or a declared feature never worked although enough runs asked
+// for it.
 std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
     if (tally.failed > 0) return {};
+    // For example, `merge` may get a shard in which an earlier version has excused a storm.
+    for (const auto& [id, group] : tally.exemptions)
+        if (!is_listed_excuse(id))
+            return {make_finding(Verdict::undecided, "campaign.unknown_excuse",
+                                 fmt::format("a run was excused as {}, which is no excuse", id))};
     if (tally.inapplicable > 0 && tally.passed == 0)
         return {make_finding(Verdict::vacuous, "campaign.nothing_applicable",
                              "no run passed, and some were not applicable to this Raft")};
@@ -70,7 +77,7 @@ RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known) 
     RunResult search;
     std::vector<Finding> findings = reasons_for_vacuity(tally);
     if (findings.empty()) return search;
-    search.verdict = Verdict::vacuous;
+    search.verdict = findings.front().verdict;
     search.findings = std::move(findings);
     if (search.findings.front().name != "campaign") ignore_known(search, known);
     return search;

@@ -52,7 +52,7 @@ TEST(FileWriter, KeepsTheOldFileIfAnyCallFails) {
                 EXPECT_EQ(result.code, 0);
                 break;
             }
-            EXPECT_EQ(result.code, output_failed) << one.file << ", call " << n;
+            EXPECT_EQ(result.code, 74) << one.file << ", call " << n;
             EXPECT_NE(result.err.find("cannot write " + one.file + ": "), std::string::npos)
                 << result.err;
             // After the last call, which syncs the folder, the new file is in place.

@@ -35,7 +35,8 @@ TEST(Explain, KnowsEveryIdCheckAndCommonName) {
         EXPECT_TRUE(is_explained(word)) << word;
 }
 
-// Exemptions have no table in the code, so this reads each "check.variant" in the runner.
+// An exemption that the table of excuses lacks makes a search undecided, so this reads each
+// "check.variant" in the runner.
 TEST(Explain, KnowsEveryExemption) {
     for (const raft::JudgeRow& row : raft::judge_table())
         EXPECT_TRUE(row.exemption.empty() || is_explained(row.exemption, "exemption"))

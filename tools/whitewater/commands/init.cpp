@@ -165,7 +165,7 @@ int init_command(const std::vector<std::string>& words) {
     if (!project) return report_errors(project.errors());
     // Check all paths before writing any, so that a conflict leaves the project as it was.
     if (const auto obstacle = first_conflict(project.value())) return report_errors({*obstacle});
-    if (!write_new_files(project.value())) return output_failed;
+    if (!write_new_files(project.value())) return 0;  // the lost output sets the exit code
     std::error_code left_to_build;  // the project's `build` makes the links, too, as after a clone
     for (const auto& [name, folder] : project.value().links)
         fs::create_directory_symlink(folder, name, left_to_build);

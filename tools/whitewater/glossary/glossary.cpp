@@ -14,6 +14,7 @@
 #include "scenarios/failure/common_name.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/verdict/excuses.hpp"
 #include "tools/whitewater/adapters/libraries/manifest.hpp"
 #include "tools/whitewater/glossary/language_entries.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -172,9 +173,16 @@ void add_common_name_entries(Glossary& entries) {
     }
 }
 
-// Adds the verdicts and the exemptions of page_of_ids(). A verdict gets two entries, so that users
-// can look up its exit code or its name. `cells` follows the header of each table, and always has
-// as many items.
+std::string importance_of(scenarios::Excuse::Ground ground) {
+    using enum scenarios::Excuse::Ground;
+    const std::string less = "This isn't a failure, but the run proves less than usual. ";
+    if (ground == neither) return less + "No evidence shows that the change is correct.";
+    return less + (ground == evidence ? "The runs themselves justify that."
+                                      : "Your scenario, project, options, or adapter allow that.");
+}
+
+// Adds the verdicts and the exemptions. A verdict gets two entries, so that users can look up its
+// exit code or its name.
 void add_verdicts_and_exemptions(Glossary& entries) {
     for (const auto& [codes, cells] : table_in(page_of_ids(), "|Code|Verdict|Meaning|")) {
         const std::string remedy = what_to_do(codes.at(0));
@@ -183,12 +191,12 @@ void add_verdicts_and_exemptions(Glossary& entries) {
             {cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
     }
     const std::string usual = "Usually nothing. --verbose counts these runs and names the first.";
-    for (const auto& [ids, cells] : table_in(page_of_ids(), "|Exemption|When|Then|What to do|"))
-        for (const std::string& id : ids)
-            entries.push_back({id, "an exemption",
-                               fmt::format("If {}, then {}.", cells[1], cells[2]),
-                               "This isn't a failure, but the run proves less than usual.",
-                               cells[3].empty() ? usual : cells[3]});
+    for (const scenarios::Excuse& excuse : scenarios::excuses())
+        for (const std::string_view id : excuse.patterns())
+            entries.push_back({std::string(id), "an exemption",
+                               fmt::format("If {}, then {}.", excuse.when, excuse.then),
+                               importance_of(excuse.ground),
+                               excuse.remedy.empty() ? usual : std::string(excuse.remedy)});
 }
 
 // Returns the Markdown with each row of a table as two lines, because tables are too wide for a

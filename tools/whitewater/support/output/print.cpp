@@ -10,7 +10,7 @@
 #include <cstdio>
 #include <cstring>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/exit_code.hpp"
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/interrupt.hpp"
 #include "tools/whitewater/support/output/style.hpp"
@@ -118,20 +118,23 @@ void prepare_output() {
 }
 
 int final_exit_code(int code) {
+    using scenarios::Output;
     flush_output();
-    // Nobody has pressed Ctrl-C, so the lost output sets the exit code.
-    if (losses.has_stopped_command && code == exit_code(scenarios::Verdict::interrupted)) code = 0;
+    Output output = Output::complete;
+    if (losses.out != 0 || losses.err != 0 || losses.file) output = Output::lost;
+    if (losses.has_stopped_command) output = Output::abandoned;
+    code = exit_code_of_command(code, output);
+    const bool has_only_lost_output = code == scenarios::output_failed;
     // If the reader has gone, as in `whitewater run ... | head`, it has seen enough of a failure.
-    if (losses.out != 0 && (losses.out != EPIPE || code == 0))
+    if (losses.out != 0 && (losses.out != EPIPE || has_only_lost_output))
         print_err("whitewater: cannot write to standard output: {}\n", std::strerror(losses.out));
-    if (losses.err != 0 && losses.out == 0 && code == 0 && !has_data) {
+    if (losses.err != 0 && losses.out == 0 && has_only_lost_output && !has_data) {
         print_out("whitewater: cannot write to standard error: {}\n", std::strerror(losses.err));
         flush_output();
     }
-    const bool is_complete = losses.out == 0 && losses.err == 0 && !losses.file;
     losses = {};
     has_data = false;
-    return code == 0 && !is_complete ? output_failed : code;
+    return code;
 }
 
 }  // namespace whitewater::tools

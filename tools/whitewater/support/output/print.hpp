@@ -14,9 +14,6 @@
 
 namespace whitewater::tools {
 
-// The exit code of a command that found no failure, but whose output could not be written.
-constexpr int output_failed = 74;
-
 // Print text that has several lines to standard output or standard error. Newlines and tabs stay.
 void print_lines(std::string_view text);
 void print_err_lines(std::string_view text);
