@@ -246,6 +246,10 @@ foreach(part Summary Exits Keep List)
   whitewater_script(grouping/${part} project TIER ci
     COMMAND ${tests}/tools/project/grouping ${whitewater} ${part})
 endforeach()
+foreach(part Passes Folders RareFailures Releases Isolation)
+  whitewater_script(passes/${part} project TIER ci
+    COMMAND ${tests}/tools/project/passes ${whitewater} ${part})
+endforeach()
 whitewater_script(project/upgrades project TIER ci
   COMMAND ${tests}/tools/project/upgrades ${whitewater})
 whitewater_script(project/two_bugs project TIER ci
