@@ -1,5 +1,5 @@
 // Asks the program `whitewater` for the project's adapter, because only it knows how to build one.
-#include "scenarios/testing/live/project_raft.hpp"
+#include "scenarios/testing/project_raft.hpp"
 
 #include <fmt/format.h>
 

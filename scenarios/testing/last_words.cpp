@@ -1,5 +1,5 @@
 // Installs the signal handlers. They only write text that was prepared before.
-#include "scenarios/testing/live/last_words.hpp"
+#include "scenarios/testing/last_words.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>

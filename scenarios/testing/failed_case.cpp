@@ -1,5 +1,5 @@
 // Ranks a built-in check above a step, and both above the test's own assertion.
-#include "scenarios/testing/live/failed_case.hpp"
+#include "scenarios/testing/failed_case.hpp"
 
 #include <fmt/format.h>
 
