@@ -285,7 +285,7 @@ whitewater_script(decisions tools TIER ci
   COMMAND ${tests}/kv/decisions/check ${whitewater})
 
 # A property test in C++ reports one failure, and leaves a folder for the commands.
-foreach(part Examples Failures Projects)
+foreach(part Examples Failures Frameworks Projects)
   whitewater_script(properties/${part} properties TIER ci COMMAND ${tests}/scenarios/live/check
     ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/property_samples ${part})
 endforeach()

@@ -45,7 +45,10 @@ std::vector<Diagnostic> missing_features(const Scenario& scenario) {
         found.push_back(diagnostic_at(scenario, at, message));
     };
     const Setup& setup = scenario.setup;
-    if (setup.mutation && !bugs::is_known(*setup.mutation))
+    if (setup.mutation && bugs::names().empty())
+        report(setup.mutation_at,
+               "only the program whitewater has the planted bugs, and not its C++ libraries");
+    else if (setup.mutation && !bugs::is_known(*setup.mutation))
         report(setup.mutation_at,
                fmt::format("there is no mutation called '{}'{}", *setup.mutation,
                            hint_for(*setup.mutation, {bugs::names().begin(), bugs::names().end()},

@@ -7,7 +7,6 @@
 #include <sstream>
 
 #include "scenarios/failure/words.hpp"
-#include "scenarios/testing/scenario_test.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::testing {
@@ -35,17 +34,6 @@ std::string in_one_line(const test::detail::Objection& assertion) {
     std::istringstream words(assertion.message);
     for (std::string word; words >> word;) text += (text.empty() ? "" : " ") + word;
     return scenarios::cut_to(printable(text), most_bytes);
-}
-
-std::string detail::assertion_text(const std::string& message, const std::string& file, int line) {
-    test::detail::Objection assertion{test::detail::Objection::Kind::failure, message, file, line};
-    find_place_in_message(assertion);
-    return in_one_line(assertion);
-}
-
-detail::GoogleTestCalls& detail::googletest_calls() {
-    static GoogleTestCalls calls;
-    return calls;
 }
 
 }  // namespace whitewater::testing

@@ -15,6 +15,7 @@
 #include "scenarios/failure/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/shrink_progress.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "sim/trace/binary.hpp"
 
@@ -26,25 +27,23 @@ using scenarios::shell_word;
 
 namespace {
 
-std::string folder_name_of(const std::string& test) {
-    return "failure_of_" + test;
-}
-
-class ProgressExecutor final : public PropertyExecutor {
+// Runs the candidates of the shrinker in the test's own process.
+class TestExecutor final : public scenarios::LocalExecutor {
   public:
-    ProgressExecutor(const Property& property, detail::ShrinkProgress& progress)
-        : PropertyExecutor(property), progress_(progress) {}
+    TestExecutor(const TestJudge& judged, ShrinkProgress& progress)
+        : LocalExecutor(run_options()), judged_(judged), progress_(progress) {}
 
     void run(const std::vector<Scenario>& candidates, const Bounds& bounds,
              const std::function<bool(const RunResult&)>& next) override {
-        PropertyExecutor::run(candidates, bounds, [&](const RunResult& result) {
+        LocalExecutor::run(candidates, bounds, [&](const RunResult& result) {
             progress_.count_run();
-            return next(result);
+            return next(judged_(result));
         });
     }
 
   private:
-    detail::ShrinkProgress& progress_;
+    const TestJudge& judged_;
+    ShrinkProgress& progress_;
 };
 
 class TestFolderWriter final : public scenarios::FolderWriter {
@@ -85,19 +84,6 @@ class TestFolderWriter final : public scenarios::FolderWriter {
     const FailedTest& test_;
 };
 
-// Returns the command that runs the current test with this variable. It passes WHITEWATER_SEEDS on,
-// because the number of seeds is part of the tests' names.
-std::string command_of_test(const char* variable, const std::string& value) {
-    std::error_code unknown;
-    const std::string program = std::filesystem::read_symlink("/proc/self/exe", unknown);
-    const char* const seeds = std::getenv("WHITEWATER_SEEDS");
-    const std::string selector = selector_of_test() == nullptr ? "" : selector_of_test()();
-    return fmt::format(
-        "{}{}={} {}{}", seeds == nullptr ? "" : "WHITEWATER_SEEDS=" + shell_word(seeds) + " ",
-        variable, shell_word(value), program.empty() ? "TEST_PROGRAM" : shell_word(program),
-        selector.empty() ? "" : " " + shell_word(selector));
-}
-
 // Returns what the failure's folder must record so that the run can be repeated: the options, the
 // Raft, and the test's command. REQUIRES: `result` has a finding.
 scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult& result) {
@@ -110,11 +96,9 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
     origin.defaults = defaults_of(run.guest);
     origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
     origin.source = raft_under_test().source;
-    const bool is_live = !test.rapidcheck_params.empty();
-    origin.test_command = is_live ? command_of_cases(test.rapidcheck_params)
-                                  : command_of_test("WHITEWATER_REPLAY", folder_of_test(test.name));
+    origin.test_command = test.command;
     // The command line has neither a Raft that is linked into the test, nor the test's property.
-    const bool lacks_raft = !origin.raft.empty() && (origin.source.is_empty() || !is_live);
+    const bool lacks_raft = !origin.raft.empty() && origin.source.is_empty();
     origin.needs_test = lacks_raft || result.findings.front().id == scenarios::failed_property;
     return origin;
 }
@@ -141,9 +125,9 @@ std::string finding_text(const Scenario& scenario, const RunResult& result) {
 }
 
 std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
-                                                      const Property& property) {
-    detail::ShrinkProgress progress;
-    ProgressExecutor executor(property, progress);
+                                                      const TestJudge& judged) {
+    ShrinkProgress progress;
+    TestExecutor executor(judged, progress);
     const auto note_improvement = [&progress](const scenarios::Shrunk& best) {
         progress.note_steps(best.scenario.steps.size());
     };
@@ -154,18 +138,38 @@ std::optional<scenarios::Shrunk> shrink_with_progress(const Scenario& scenario,
 std::string folder_of_test(const std::string& name) {
     const char* const parent = std::getenv("WHITEWATER_COUNTEREXAMPLES");
     const auto folder =
-        std::filesystem::path(parent == nullptr ? "" : parent) / folder_name_of(name);
+        std::filesystem::path(parent == nullptr ? "" : parent) / ("failure_of_" + name);
     std::error_code ignored_error;
     return std::filesystem::absolute(folder, ignored_error).lexically_normal();
 }
 
-std::string command_of_cases(const std::string& rapidcheck_params) {
-    // The project decides which Raft is tested.
-    const std::string project = file_of_project();
+std::optional<std::filesystem::path> folder_to_replay() {
+    const char* const given = std::getenv("WHITEWATER_REPLAY");
+    if (given == nullptr) return std::nullopt;
+    return (std::filesystem::path(given) / "").lexically_normal().parent_path();
+}
+
+std::optional<std::string> content_of(const std::filesystem::path& file) {
     std::error_code ignored;
-    const std::string path = std::filesystem::absolute(project, ignored).lexically_normal();
-    return (project.empty() ? "" : "WHITEWATER_PROJECT=" + shell_word(path) + " ") +
-           command_of_test("RC_PARAMS", rapidcheck_params);
+    std::ifstream in(file, std::ios::binary);
+    if (!in || std::filesystem::is_directory(file, ignored)) return std::nullopt;
+    return std::string(std::istreambuf_iterator<char>(in), {});
+}
+
+std::string command_of_test(const std::string& rapidcheck_params, const std::string& choice) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    std::string command;
+    // The project decides which Raft is tested.
+    if (const std::string project = file_of_project(); !project.empty())
+        command += fmt::format("WHITEWATER_PROJECT={} ",
+                               shell_word(fs::absolute(project, ignored).lexically_normal()));
+    if (!rapidcheck_params.empty()) command += "RC_PARAMS=" + shell_word(rapidcheck_params) + " ";
+    if (!choice.empty()) command += choice + " ";
+    command += shell_word(fs::read_symlink("/proc/self/exe", ignored));
+    const auto current_test = test::detail::googletest().current_test;
+    const std::string test = current_test == nullptr ? "" : current_test().name;
+    return test.empty() ? command : command + " " + shell_word("--gtest_filter=" + test);
 }
 
 // Writes the folder of a failed test, with the original and the shrunk scenario, a trace, and a
@@ -179,13 +183,10 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     const std::string text = writer.text_of(shrunk);
     found.result.raft = origin.raft;
     const scenarios::FailureFolder saved(folder);
-    // Also write FOLDER.scenario and FOLDER.trace, which scripts for older versions look for.
     const bool is_saved =
-        writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk) &&
-        writer.write(folder + ".scenario", text) &&
-        writer.write(folder + ".trace", saved.text_of(scenarios::failure_files::shrunk_trace));
+        writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk);
     std::string message;
-    if (test.opening.empty() || shrunk.finding.id != scenarios::failed_property)
+    if (!test.opening.starts_with(assertion_opening))
         message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
     message += test.opening;
     message += "\n" + scenarios::without_first_comment(text);
@@ -194,15 +195,6 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
     message += fmt::format("  view it with\n    whitewater view {}\n", shell_word(folder));
     return message + fmt::format("  reproduce it with\n    {}\n", origin.test_command);
-}
-
-std::optional<std::string> scenario_to_replay(const std::string& name) {
-    const char* const given = std::getenv("WHITEWATER_REPLAY");
-    if (given == nullptr) return std::nullopt;
-    const auto file =
-        (std::filesystem::path(given) / scenarios::failure_files::shrunk).lexically_normal();
-    if (file.parent_path().filename() != folder_name_of(name)) return std::nullopt;
-    return file;
 }
 
 }  // namespace whitewater::testing

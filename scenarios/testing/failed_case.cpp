@@ -7,6 +7,7 @@
 
 #include "scenarios/failure/words.hpp"
 #include "scenarios/runner/findings.hpp"
+#include "scenarios/runner/judge/judge.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/live/start.hpp"
@@ -24,7 +25,7 @@ using scenarios::Verdict;
 namespace {
 
 bool has_failed(const RunResult& result) {
-    return !result.findings.empty() && result.verdict != Verdict::vacuous;
+    return !result.findings.empty() && !is_inconclusive(result);
 }
 
 bool is_of_step(const Finding& finding) {
@@ -67,43 +68,70 @@ std::string indented(const std::string& lines) {
     return text;
 }
 
-// Returns what the test has to say about its failure, before Whitewater's own account.
-std::string opening_of(const FailedCase& failed, const SmallestCase& smallest) {
+bool is_built_in_check(const Finding& finding) {
+    return !is_of_step(finding) && finding.id != scenarios::failed_property;
+}
+
+// Returns what a body has to say about its failure, before Whitewater's own account.
+std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     constexpr std::size_t most_bytes_of_values = 1'000;
     const Finding& finding = failed.result.findings.front();
     std::string text;
     if (finding.id == scenarios::failed_property)
-        text = fmt::format("The test failed at {} of simulated time:\n{}", to_text(finding.at),
-                           indented(printable_lines(failed.objection.message)));
-    if (!smallest.values.empty())
+        text = fmt::format("{} {} of simulated time:\n{}", testing::assertion_opening,
+                           to_text(finding.at), indented(printable_lines(failed.objection.message)));
+    if (!end.values.empty())
         text += "The generated values were:\n" +
-                indented(printable_lines(scenarios::cut_to(smallest.values, most_bytes_of_values)));
+                indented(printable_lines(scenarios::cut_to(end.values, most_bytes_of_values)));
     return text;
 }
 
-}  // namespace
+// RapidCheck puts the log behind the description of the failure, which is empty.
+std::string log_in(const SearchEnd& end) {
+    const std::size_t title = end.log.find("Log:\n");
+    if (title == std::string::npos) return "";
+    return "The log was:\n" + indented(printable_lines(end.log.substr(end.log.find('\n', title))));
+}
 
-// The ID of a failed step depends on its text, which may name another server after shrinking.
-std::string FailedCase::kind() const {
-    const Finding& finding = result.findings.front();
-    if (!is_of_step(finding) && finding.id != scenarios::failed_property) return finding.id;
+// The ID of a failed step depends on its text, in which a body may name another server after
+// shrinking.
+std::string kind_of(const Finding& finding, const Objection& objection, Author author) {
+    if (is_built_in_check(finding) || (is_of_step(finding) && author != Author::body))
+        return finding.id;
     return fmt::format("{} at {}", finding.name,
                        testing::place_text(objection.file, objection.line));
 }
 
-std::optional<FailedCase> judge(CaseEnd end) {
+// Checks hold for any scenario. But the demands of a body or a generator may hold only for those
+// that it writes, so our shrinker, which might remove two of three servers, must leave them alone.
+bool may_shrink_further(const Finding& finding, Author author) {
+    return is_built_in_check(finding) || author == Author::swarm || author == Author::user;
+}
+
+// Returns the variable with which the test runs nothing but the case of its report.
+std::string choice_of_folder(const std::string& name) {
+    return "WHITEWATER_REPLAY=" + scenarios::shell_word(testing::folder_of_test(name));
+}
+std::string choice_of_case(const SearchEnd& end) {
+    return end.reproduction.empty() ? ""
+                                    : "WHITEWATER_CASE=" + scenarios::shell_word(end.reproduction);
+}
+
+}  // namespace
+
+std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs) {
     RunResult result =
         end.result ? std::move(*end.result) : run_here(end.recording, testing::run_options());
     const bool has_assertion = end.objection.kind == Objection::Kind::failure;
     const std::string harm = has_assertion ? harm_before(end.assertion, result) : "";
-    drop_needless_limit(end.recording, result.figures.ended);
-    excuse_vacuous(result);
+    if (author == Author::body) drop_needless_limit(end.recording, result.figures.ended);
+    if (author != Author::user) excuse_vacuous(result);  // a random scenario needn't have an effect
     const std::set<std::string> behind =
         testing::TestProject::current().excuse(end.recording, result);
     if (!behind.empty())
         result = run_here(end.recording, with_known_ids(testing::run_options(), behind));
     if (has_assertion) add_assertion(end.assertion, harm, result);
-    testing::recent_runs().add(result);
+    if (end.objection.kind != Objection::Kind::discard) runs.add(result);
     if (!has_failed(result)) return std::nullopt;
 
     Objection objection{Objection::Kind::failure, "", end.last_call.file, end.last_call.line};
@@ -111,39 +139,52 @@ std::optional<FailedCase> judge(CaseEnd end) {
         objection.message = end.objection.message;
         if (!end.objection.file.empty()) objection = end.objection;
     }
-    return FailedCase{std::move(end.recording), std::move(result), behind, objection};
+    // An assertion that a check outranks must still end or fail the test as its macro says.
+    if (has_assertion) objection.macro = end.objection.macro;
+    std::string kind = kind_of(result.findings.front(), objection, author);
+    return FailedCase{std::move(end.recording), std::move(result), behind, objection, kind};
 }
 
-std::string save_and_describe(const FailedCase& failed, const std::string& name,
-                              const SmallestCase& smallest) {
+std::string save_and_describe(const FailedCase& failed, const ReportedTest& reported,
+                              const SearchEnd& end) {
+    const auto& [test, cases, shared] = reported;
     const Finding& finding = failed.result.findings.front();
-    // Parsing gives the steps the lines that they have in the file.
-    const scenarios::Scenario scenario = scenarios::parse(print(failed.recording), name).value();
-    if (failed.result.verdict == Verdict::undecided)
-        return testing::finding_text(scenario, failed.result);
+    const bool is_live = cases.author() == Author::body;
+    // Parsing gives the steps of a body the lines that they have in the file.
+    const scenarios::Scenario scenario =
+        is_live ? scenarios::parse(print(failed.recording), shared.name).value() : failed.recording;
+    const std::string case_command =
+        testing::command_of_test(test.rapidcheck_params, choice_of_case(end));
+    if (finding.verdict == Verdict::undecided || finding.verdict == Verdict::vacuous)
+        return fmt::format("{}  reproduce it with\n    {}\n",
+                           testing::finding_text(scenario, failed.result), case_command);
 
     const testing::FurtherKnownIds known(failed.behind);
-    // A run with the same fingerprint has shown the test the same things.
-    const auto with_assertion = [&](RunResult result) {
+    const testing::TestJudge judged = [&](RunResult result) {
+        if (!is_live) return reported.cases.judged(std::move(result), reported.shared);
+        // A run with the same fingerprint has shown the body the same things.
         const bool is_same_run = result.fingerprint == failed.result.fingerprint;
         if (finding.id == scenarios::failed_property && is_same_run) fail_by(finding, result);
         return result;
     };
-    const RunResult result = with_assertion(run_here(scenario, testing::run_options()));
-    if (!has_failed(result))
+    const RunResult result = judged(run_here(scenario, testing::run_options()));
+    if (!has_failed(result) || result.verdict == Verdict::vacuous)
         return testing::finding_text(scenario, failed.result) +
                "It passes if it runs again, so the code keeps some state.\n";
 
-    // Checks hold for any scenario. The test's own demands may hold only for those that it writes,
-    // so Whitewater's shrinker, which might remove two of three servers, must leave them alone.
-    const bool is_check = !is_of_step(finding) && finding.id != scenarios::failed_property;
     std::optional<scenarios::Shrunk> shrunk;
-    if (is_check) shrunk = testing::shrink_with_progress(scenario, {});
-    const std::string opening = shrunk ? "" : opening_of(failed, smallest);
+    if (test.shrinks && may_shrink_further(finding, cases.author()))
+        shrunk = testing::shrink_with_progress(scenario, judged);
+    // Only the body can repeat its own run. Any other is in the folder.
+    const bool needs_body = is_live && !shrunk;
+    const testing::FailedTest saved{
+        shared.name, judged,
+        needs_body ? case_command
+                   : testing::command_of_test(test.rapidcheck_params, choice_of_folder(shared.name)),
+        (needs_body ? opening_of(failed, end) : "") + log_in(end)};
     if (!shrunk)
         shrunk = {.scenario = scenario, .finding = result.findings.front(), .is_verbatim = true};
-    return testing::save_counterexample(
-        {scenario, result}, *shrunk, {name, with_assertion, smallest.rapidcheck_params, opening});
+    return testing::save_counterexample({scenario, result}, *shrunk, saved);
 }
 
 }  // namespace whitewater::test::detail

@@ -6,7 +6,8 @@
 #include <string>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/testing/live/case.hpp"
+#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/testing/case_source.hpp"
 
 namespace whitewater::test::detail {
 
@@ -15,17 +16,22 @@ struct FailedCase {
     scenarios::RunResult result;   // its first finding is the failure
     std::set<std::string> behind;  // the IDs of known failures that would otherwise come first
     Objection objection;           // with the place in the test; with a message for an assertion
-
-    // Returns a text that is the same for all cases that fail in one way.
-    std::string kind() const;
+    std::string kind;              // the same for all cases that fail in one way
 };
 
-// Applies the known failures, and counts the run. REQUIRES: no other run is going on.
-std::optional<FailedCase> judge(CaseEnd end);
+// Applies the known failures, and adds the run to `runs`, unless it is discarded without a failure.
+// REQUIRES: no other run is going on.
+std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs);
 
-// Saves the failure in the folder of this name. If a built-in check has failed, it first shrinks it
-// further. Returns the message for GoogleTest.
-std::string save_and_describe(const FailedCase& failed, const std::string& name,
-                              const SmallestCase& smallest);
+// What the report of a failure needs to know about its test.
+struct ReportedTest {
+    const RunningTest& test;
+    const CaseSource& cases;
+    const SharedByCases& shared;
+};
+
+// Shrinks the failure further where that is safe, and saves it. Returns the test's message.
+std::string save_and_describe(const FailedCase& failed, const ReportedTest& reported,
+                              const SearchEnd& end);
 
 }  // namespace whitewater::test::detail

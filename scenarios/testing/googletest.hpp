@@ -1,6 +1,6 @@
 // Turns scenarios into tests of GoogleTest.
 //
-//     WHITEWATER_RAFT(whitewater_raft());           // your adapter; without it, Whitewater's Raft
+//     WHITEWATER_RAFT(whitewater_raft());           // your adapter; without it, the project's Raft
 //     WHITEWATER_ADAPTER("build/adapter");          // or one in a file, which may have threads
 //     WHITEWATER_OPTION("storage", "async");        // like --raft-option
 //     WHITEWATER_KNOWN("commits_own_term_only");    // like --known
@@ -12,59 +12,29 @@
 //         await  leader         within 5s
 //     )");
 //
-// Each scenario becomes several tests, named Scenarios.split_brain_seeds_1_to_25 and so on. So the
-// shards of GoogleTest also share the seeds. With a whitewater.toml, there is also a test
-// Project.kept_failures.
+// Each scenario becomes four tests, named Scenarios.split_brain_seeds_1_to_25 and so on. So the
+// shards of GoogleTest also share the seeds. If WHITEWATER_SEEDS asks for more than 100, each test
+// takes its part of every hundred. The test Project.kept_failures runs those of whitewater.toml.
 #pragma once
 
-#include <gtest/gtest.h>
-
-#include <iostream>
-
-#include "scenarios/testing/scenario_test.hpp"
-#include "scenarios/testing/test_name.hpp"
+#include <whitewater/detail/googletest.hpp>
+#include <whitewater/detail/scenario_tests.hpp>
 
 namespace whitewater::testing {
 
-class ScenarioTest : public ::testing::Test {
+class RegisteredTest : public ::testing::Test {
   public:
-    explicit ScenarioTest(ScenarioPart part) : part_(std::move(part)) {}
-
-    void TestBody() override {
-        ASSERT_EQ(part_.mistake, "");
-        if (const std::string reason = obstacle(part_.scenario); !reason.empty())
-            GTEST_SKIP() << "not applicable to this Raft: " << reason;
-        std::string failure =
-            first_real_failure(part_.scenario, part_.first, part_.last, part_.name);
-        if (have_all_ended())
-            GTEST_SKIP() << "a known failure ended every run, or none was applicable";
-        if (failure.empty()) failure = vacuity();
-        if (!failure.empty()) ADD_FAILURE() << failure;
-    }
-    void SetUp() override { std::cout << take_known_failures(); }  // those of other tests
-    void TearDown() override { std::cout << take_known_failures(); }
+    explicit RegisteredTest(ScenarioTest test) : test_(std::move(test)) {}
+    void TestBody() override { test::detail::report(test_.body()); }
 
   private:
-    ScenarioPart part_;
-};
-
-class KeptFailuresTest : public ::testing::Test {
-  public:
-    void TestBody() override {
-        if (const std::string failures = kept_failures(); !failures.empty())
-            ADD_FAILURE() << failures;
-    }
+    ScenarioTest test_;
 };
 
 inline bool register_scenario(const char* source, const char* file, int line) {
-    [[maybe_unused]] static const bool has_kept_failures =
-        has_project(file) && ::testing::RegisterTest("Project", "kept_failures", nullptr, nullptr,
-                                                     file, line, []() -> ::testing::Test* {
-                                                         return new KeptFailuresTest;
-                                                     }) != nullptr;
-    for (const ScenarioPart& part : parts_of(source, file, line))
-        ::testing::RegisterTest("Scenarios", part.name.c_str(), nullptr, nullptr, file, line,
-                                [part]() -> ::testing::Test* { return new ScenarioTest(part); });
+    for (const ScenarioTest& test : tests_of(source, {file, line}))
+        ::testing::RegisterTest(test.suite.c_str(), test.name.c_str(), nullptr, nullptr, file, line,
+                                [test]() -> ::testing::Test* { return new RegisteredTest(test); });
     return true;
 }
 
@@ -79,7 +49,7 @@ inline bool register_scenario(const char* source, const char* file, int line) {
 
 #define WHITEWATER_KNOWN(word)                                      \
     [[maybe_unused]] static const bool WHITEWATER_NAMED(__LINE__) = \
-        ::whitewater::testing::run_options().known.insert(word).second
+        (::whitewater::testing::use_known(word), true)
 
 // It must come after WHITEWATER_RAFT or WHITEWATER_ADAPTER, in the same file.
 #define WHITEWATER_OPTION(name, value)                              \

@@ -8,7 +8,6 @@
 namespace whitewater::test::detail {
 
 // While this object lives, the project's Raft is under test, unless the program has chosen another.
-// Afterwards, the program's other tests get Whitewater's own Raft again, which is their default.
 class ProjectRaft {
   public:
     ProjectRaft();

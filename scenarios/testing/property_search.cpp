@@ -3,29 +3,47 @@
 
 #include <algorithm>
 #include <iostream>
+#include <set>
 #include <whitewater/detail/property_search.hpp>
 
 #include "scenarios/failure/words.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
+#include "scenarios/testing/evidence.hpp"
 #include "scenarios/testing/failed_case.hpp"
 #include "scenarios/testing/last_words.hpp"
 #include "scenarios/testing/project_raft.hpp"
-#include "scenarios/testing/live/start.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/shrink_progress.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "sim/base/printable.hpp"
 
 namespace whitewater::test::detail {
 
 namespace {
 
-// Returns "SUITE.TEST" for the first call of simulate(), and "SUITE.TEST.2" for the second.
-std::string file_name_of(const RunningTest& test) {
-    std::string name = test.name;
-    std::replace(name.begin(), name.end(), '/', '_');  // as in the name of a parameterized test
-    return test.ordinal == 1 ? name : fmt::format("{}.{}", name, test.ordinal);
-}
+// The searches that the current test of GoogleTest has made.
+struct SearchesOfTest {
+    GoogleTestCalls::Test test;
+    int count = 0;
+    std::set<std::string> failed{};  // their places
+
+    // Counts a further one.
+    static SearchesOfTest& next() {
+        static SearchesOfTest searches;
+        const auto current_test = googletest().current_test;
+        const auto now = current_test == nullptr ? GoogleTestCalls::Test{} : current_test();
+        if (now.name != searches.test.name || now.start != searches.test.start) searches = {now};
+        ++searches.count;
+        return searches;
+    }
+
+    // Returns "SUITE.TEST" for the first search, and "SUITE.TEST.2" for the second.
+    std::string file_name() const {
+        std::string name = test.name.empty() ? "simulate" : test.name;
+        std::replace(name.begin(), name.end(), '/', '_');  // as in the name of a parameterized test
+        return count == 1 ? name : fmt::format("{}.{}", name, count);
+    }
+};
 
 std::string message_for_crash(const RunningTest& test, const std::string& file) {
     const scenarios::RaftSource& source = testing::raft_under_test().source;
@@ -38,157 +56,183 @@ std::string message_for_crash(const RunningTest& test, const std::string& file) 
         "    whitewater run {}{}\n"
         "  rerun the test with\n"
         "    {}\n",
-        test.name, scenarios::shell_word(file), raft,
-        testing::command_of_cases(test.rapidcheck_params));
+        testing::place_text(test.caller.file, test.caller.line), scenarios::shell_word(file), raft,
+        testing::command_of_test(test.rapidcheck_params));
 }
 
 }  // namespace
 
 class PropertySearch::State {
   public:
-    State(const Options& options, RunningTest test)
-        : test_(std::move(test)),
-          name_(file_name_of(test_)),
-          shared_{test_.current_exception, {test_.file.c_str(), test_.line}},
-          last_words_(crash_file(), shared_.steps_so_far, message_for_crash(test_, crash_file())) {
-        std::cout << testing::take_known_failures();  // those of other tests
-        end_ = prepare(options);
+    State(RunningTest test, Cases cases) : test_(std::move(test)), cases_(std::move(cases)) {
+        std::string mistakes = raft_.mistake();
+        if (mistakes.empty()) mistakes = testing::TestProject::current().mistakes();
+        if (!mistakes.empty())
+            result_ = shared_.about_test(Objection::Kind::mistake, mistakes);
+        else if (!(result_ = result_without_cases()))
+            if (Objection obstacle = cases_->prepare(shared_); obstacle.kind != Objection::Kind::none)
+                result_ = std::move(obstacle);
     }
 
-    Objection run_case(std::uint64_t seed, const std::function<void(Cluster&)>& body) {
-        if (end_.kind != Objection::Kind::none) return {};
-        CaseEnd ended = run_live(seed, body);
+    const std::string& id() const { return id_; }
+    bool wants_cases() const { return !result_; }
+
+    Objection run_case(std::uint64_t seed) {
+        if (result_) return {};
+        CaseEnd ended = cases_->run(seed, shared_);
         const Objection objection = ended.objection;
+        const bool is_discarded = objection.kind == Objection::Kind::discard;
+        for (auto& [description, goal] : shared_.goals)
+            goal.is_reached |= std::exchange(goal.is_reached_in_this_case, false) && !is_discarded;
         std::optional<FailedCase> failed;
-        if (objection.kind != Objection::Kind::mistake) failed = judge(std::move(ended));
+        if (objection.kind != Objection::Kind::mistake && !ended.recording.steps.empty())
+            failed = judge(std::move(ended), cases_->author(), runs_);
         if (failure_) progress_.count_run();
-        if (failed && (!failure_ || failed->kind() == failure_->kind())) {
+        if (failed && (!failure_ || failed->kind == failure_->kind)) {
+            // Shrinking may take minutes. The line names no server, which may yet change.
             if (!failure_)
-                testing::detail::announce_failure(name_, seed, failed->result.findings.front().id);
+                fmt::print(stderr, "{} fails with seed {} ({}){}\n", shared_.name, seed,
+                           failed->result.findings.front().id,
+                           test_.shrinks && test_.wanted_case.empty() ? "; shrinking it" : "");
             failure_ = std::move(failed);
             return {Objection::Kind::failure};
         }
         const bool ends_test =
             objection.kind == Objection::Kind::mistake || objection.kind == Objection::Kind::skip;
-        if (ends_test && !failure_) end_ = objection;
-        return objection.kind == Objection::Kind::discard ? objection : Objection{};
+        if (ends_test && !failure_) result_ = objection;
+        return is_discarded ? objection : Objection{};
     }
 
-    void object(Objection objection) {
-        if (running_ != nullptr) running_->object(std::move(objection));
-    }
-
-    Objection conclude(SmallestCase smallest) {
-        Objection result = failure_ ? report_failure(std::move(smallest)) : end_;
-        if (result.kind == Objection::Kind::skip) result.message = reason_to_skip(result);
-        if (result.kind == Objection::Kind::none) result = lack_of_evidence();
-        if (result.kind == Objection::Kind::none || testing::have_all_ended())
-            std::cout << testing::take_known_failures() << std::flush;
-        testing::recent_runs() = {};
+    Objection conclude(const SearchEnd& end) {
+        Objection result = result_.value_or(Objection{});
+        if (!result_) result = failure_ ? report_failure(end) : result_without_failure(end);
+        if (result.kind == Objection::Kind::skip)
+            result.message.insert(0, testing::place_text(result.file, result.line) + ": ");
+        else if (result.kind != Objection::Kind::none)
+            searches_.failed.insert(place_);
+        if (result.kind == Objection::Kind::none || have_all_ended(runs_))
+            std::cout << remarks_on(runs_) << std::flush;
         return result;
     }
 
   private:
-    std::string crash_file() const { return testing::folder_of_test(name_) + ".scenario"; }
-
-    Objection about_test(Objection::Kind kind, std::string message) const {
-        return {kind, std::move(message), test_.file, test_.line};
+    // Returns the result if the user wants another case or a saved one, and otherwise nullopt.
+    std::optional<Objection> result_without_cases() {
+        // A property of RapidCheck around simulate() would get the same report a hundred times.
+        if (searches_.failed.contains(place_) && test_.name.empty()) return Objection{};
+        const std::string& test = searches_.test.name;
+        if (const auto folder = testing::folder_to_replay()) {
+            const std::string name = folder->filename();
+            if (name == "failure_of_" + shared_.name) return replay(*folder);
+            const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
+            if (name == first || name.starts_with(first + ".")) return Objection{};
+        }
+        if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
+        if (test_.wanted_case.starts_with(test + "#")) return Objection{};
+        return shared_.about_test(Objection::Kind::skip,
+                                  "no case has run, because the one to reproduce is another test's");
     }
 
-    Objection prepare(const Options& options) {
-        std::string mistakes = raft_.mistake();
-        if (mistakes.empty()) mistakes = testing::TestProject::current().mistakes();
-        if (!mistakes.empty()) return about_test(Objection::Kind::mistake, mistakes);
-        Result<scenarios::Scenario> start = start_of(options);
-        if (!start) return about_test(Objection::Kind::mistake, to_text(start.errors().front()));
-        start_ = std::move(start.value());
-        start_.source.file = name_;
-        const std::string obstacle = testing::obstacle(start_);
-        return obstacle.empty() ? Objection{} : about_test(Objection::Kind::skip, obstacle);
+    Objection replay(const scenarios::FailureFolder& folder) {
+        const auto mistake = [this](const std::string& message) {
+            return shared_.about_test(Objection::Kind::mistake, "WHITEWATER_REPLAY: " + message);
+        };
+        const std::string file = folder.file(scenarios::failure_files::shrunk);
+        const std::optional<std::string> text = testing::content_of(file);
+        if (!text) return mistake("there is no file " + file);
+        const std::string verdict = folder.text_of(scenarios::failure_files::verdict);
+        if (cases_->author() == Author::body &&
+            verdict.find(scenarios::failed_property) != std::string::npos)
+            return mistake("only the body can judge this run; use the command of its report");
+        Result<scenarios::Scenario> saved = scenarios::parse(*text, file);
+        const auto mistakes = saved ? testing::fit_to_test(saved.value()) : saved.errors();
+        if (!mistakes.empty()) return mistake(to_text(mistakes.front()));
+        const auto failed = judge(cases_->run_whole(saved.value(), shared_), Author::swarm, runs_);
+        if (!failed) return result_of_one_case();
+        Objection failure = failed->objection;
+        failure.message = testing::finding_text(failed->recording, failed->result);
+        return failure;
     }
 
-    // The case is destroyed before this returns, because only one cluster may exist at a time.
-    CaseEnd run_live(std::uint64_t seed, const std::function<void(Cluster&)>& body) {
-        start_.setup.seed = seed;
-        Case live(start_, shared_);
-        running_ = &live;
-        CaseEnd ended = live.run(body);
-        running_ = nullptr;
-        return ended;
-    }
-
-    Objection report_failure(SmallestCase smallest) {
+    Objection report_failure(const SearchEnd& end) {
         shared_.steps_so_far = print(failure_->recording);
-        if (smallest.rapidcheck_params.empty())
-            smallest.rapidcheck_params = test_.rapidcheck_params;
         Objection report = failure_->objection;
-        report.message = save_and_describe(*failure_, name_, smallest);
+        report.message = save_and_describe(*failure_, {test_, *cases_, shared_}, end);
         return report;
     }
 
-    static std::string reason_to_skip(const Objection& skip) {
-        return fmt::format("{}: {}", testing::place_text(skip.file, skip.line), skip.message);
+    // RapidCheck may have seen a failure that passed us by, such as an exception of a generator.
+    Objection result_without_failure(const SearchEnd& end) const {
+        if (!end.problem.empty()) return shared_.about_test(Objection::Kind::failure, end.problem);
+        if (runs_.runs == 0)
+            return shared_.about_test(Objection::Kind::failure,
+                                      test_.wanted_case.empty()
+                                          ? "no case has run, because RC_PARAMS asks for none"
+                                          : "the case to reproduce is now discarded");
+        if (!test_.wanted_case.empty()) return result_of_one_case();
+        return lack_of_evidence(runs_, cases_->author(), shared_,
+                                testing::command_of_test(test_.rapidcheck_params));
     }
 
-    // Says why cases without a failure still prove nothing.
-    Objection lack_of_evidence() const {
-        const scenarios::Tally& runs = testing::recent_runs();
-        if (runs.runs == 0)
-            return about_test(Objection::Kind::skip,
-                              "no case has run, because RC_PARAMS asks for none of this test");
-        if (testing::have_all_ended())
-            return about_test(Objection::Kind::skip,
-                              "a known failure ended every run, or none was applicable");
-        const auto vacuous = runs.exemptions.find(scenarios::vacuous_run);
-        if (vacuous != runs.exemptions.end() && vacuous->second.runs == runs.runs)
-            return about_test(Objection::Kind::failure,
-                              "vacuous: no case has tested what it was meant to: " +
-                                  printable(vacuous->second.example.reason));
-        if (const std::string lack = testing::vacuity(); !lack.empty())
-            return about_test(Objection::Kind::failure, lack);
-        // One case, which RC_PARAMS reproduces, can't be expected to reach each state.
-        if (test_.rapidcheck_params.find("reproduce=") != std::string::npos) return {};
-        for (const auto& [description, goal] : shared_.goals)
-            if (!goal.is_reached)
-                return {Objection::Kind::failure,
-                        fmt::format("sometimes \"{}\" was true in none of {} cases\n  reproduce it "
-                                    "with\n    {}",
-                                    printable(description), runs.runs,
-                                    testing::command_of_cases(test_.rapidcheck_params)),
-                        goal.caller.file, goal.caller.line};
-        return {};
+    // One case can't be expected to use each feature, or to reach each state.
+    Objection result_of_one_case() const {
+        if (runs_.runs > 0 && !have_all_ended(runs_)) return {};
+        return shared_.about_test(Objection::Kind::failure,
+                                  "the case to reproduce now ends too early to show anything");
     }
 
     RunningTest test_;
-    std::string name_;  // for files
+    Cases cases_;
+    SearchesOfTest& searches_ = SearchesOfTest::next();
+    std::string id_ = fmt::format("{}#{}", searches_.test.name, searches_.count);
+    std::string place_ = fmt::format("{}:{}", test_.caller.file, test_.caller.line);
     ProjectRaft raft_;
-    SharedByCases shared_;
-    LastWords last_words_;
-    scenarios::Scenario start_;
-    Case* running_ = nullptr;
-    Objection end_;  // a mistake or a skip, after which no further case runs
+    SharedByCases shared_{test_.current_exception, test_.caller,
+                          test_.name.empty() ? searches_.file_name() : test_.name};
+    std::string crash_file_ = testing::folder_of_test(shared_.name) + ".scenario";
+    LastWords last_words_{crash_file_, shared_.steps_so_far, message_for_crash(test_, crash_file_)};
+    scenarios::Tally runs_;
+    std::optional<Objection> result_;  // once it is set, no further case runs
     std::optional<FailedCase> failure_;
-    testing::detail::ShrinkProgress progress_;
+    testing::ShrinkProgress progress_;
 };
 
-PropertySearch::PropertySearch(const Options& options, RunningTest test) {
-    testing::has_project(test.file);  // also looks for whitewater.toml above that file
-    if (testing::selector_of_test() == nullptr) testing::selector_of_test() = test.selector;
-    state_ = std::make_unique<State>(options, std::move(test));
+PropertySearch::PropertySearch(RunningTest test, Cases cases) {
+    testing::has_project(test.caller.file);
+    state_ = std::make_unique<State>(std::move(test), std::move(cases));
 }
 
 PropertySearch::~PropertySearch() = default;
 
-Objection PropertySearch::run_case(std::uint64_t seed, const std::function<void(Cluster&)>& body) {
-    return state_->run_case(seed, body);
+std::string PropertySearch::id() const {
+    return state_->id();
 }
 
-void PropertySearch::object(Objection objection) {
-    state_->object(std::move(objection));
+bool PropertySearch::wants_cases() const {
+    return state_->wants_cases();
 }
 
-Objection PropertySearch::conclude(const SmallestCase& smallest) {
-    return state_->conclude(smallest);
+Objection PropertySearch::run_case(std::uint64_t seed) {
+    return state_->run_case(seed);
+}
+
+Objection PropertySearch::conclude(const SearchEnd& end) {
+    return state_->conclude(end);
+}
+
+// EXPECT_EQ in a property must fail the test even if the caller ignores our result. That result
+// then covers nothing, so EXPECT_TRUE adds no second failure.
+bool holds(const Objection& result) {
+    if (result.kind == Objection::Kind::none) return true;
+    const GoogleTestCalls& calls = googletest();
+    const bool is_skip = result.kind == Objection::Kind::skip;
+    if (calls.record_reason != nullptr && !is_skip) calls.record_reason(result.message);
+    if (calls.report != nullptr && (is_skip || result.macro != Objection::Macro::other)) {
+        calls.report(result);
+        return true;
+    }
+    std::cout << result.message << (result.message.ends_with('\n') ? "" : "\n") << std::flush;
+    return false;
 }
 
 }  // namespace whitewater::test::detail

@@ -24,9 +24,8 @@ scenarios::RunOptions& run_options() {
     return options;
 }
 
-scenarios::Tally& recent_runs() {
-    static scenarios::Tally tally;
-    return tally;
+void use_known(const std::string& id) {
+    run_options().known.insert(id);
 }
 
 void use_raft(const ww_raft& raft) {
@@ -85,17 +84,11 @@ std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario) {
     return missing.empty() ? option_mistakes(raft_under_test().adapter(), scenario) : missing;
 }
 
-std::string obstacle(scenarios::Scenario& scenario) {
-    std::string reason = obstacle_for_raft(scenario);
-    if (reason.empty()) {
-        if (raft_under_test().guest) drop_mutation(scenario);
-        return reason;
-    }
-    scenarios::RunResult left_out;
-    left_out.seed = scenario.setup.seed;
-    left_out.exemptions = {{scenarios::not_applicable, scenario.source.file, reason}};
-    recent_runs().add(left_out);
-    return reason;
+std::vector<Diagnostic> fit_to_test(scenarios::Scenario& scenario) {
+    if (raft_under_test().guest) drop_mutation(scenario);
+    for (const auto& defaults : {raft_under_test().options, TestProject::current().options()})
+        scenario.setup.options.insert(defaults.begin(), defaults.end());
+    return mistakes_for_raft(scenario);
 }
 
 scenarios::Swarm swarm() {

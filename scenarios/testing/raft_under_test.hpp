@@ -1,15 +1,16 @@
-// The Raft that a test program runs, and the totals of its latest runs.
+// The Raft that a test program runs, and the options of its runs.
 #pragma once
 
 #include <memory>
 #include <set>
 #include <string>
 #include <vector>
+#include <whitewater/detail/scenario_tests.hpp>
 
 #include "scenarios/failure/saved_options.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/totals/tally.hpp"
-#include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/runner/run.hpp"
+#include "scenarios/search/swarm/random_scenario.hpp"
 
 namespace whitewater::testing {
 
@@ -22,19 +23,25 @@ struct RaftUnderTest {
 };
 RaftUnderTest& raft_under_test();
 
+// The options of every run, except for its seed.
+scenarios::RunOptions& run_options();
+
 // Undoes use_raft().
 void use_our_raft();
 
 // Returns the name of the Raft for a report, or "" for ours.
 std::string name_of_raft();
 
-// Returns why the Raft can't run the scenario, or "". Unlike obstacle(), it has no side effect.
+// Returns why the Raft can't run the scenario, or "".
 std::string obstacle_for_raft(const scenarios::Scenario& scenario);
 // Returns the options, operations, and planted bugs that the scenario names in vain.
 std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario);
+// Adds the adapter's options of the program and the project that the scenario leaves open, and
+// drops a bug that only our Raft has. Returns mistakes_for_raft().
+std::vector<Diagnostic> fit_to_test(scenarios::Scenario& scenario);
 
-// Returns the runs since take_exemptions() was last called.
-scenarios::Tally& recent_runs();
+// Returns a swarm that draws only the settings that the Raft under test has.
+scenarios::Swarm swarm();
 
 // Adds IDs to the known ones of run_options(), for as long as this object lives.
 class FurtherKnownIds {

@@ -1,13 +1,11 @@
-// Tells the user of a test about a failure before and while it is shrunk.
+// Counts the runs of a shrinker, and prints them now and then.
+#include "scenarios/testing/shrink_progress.hpp"
+
 #include <fmt/format.h>
 
-#include "scenarios/testing/scenario_test.hpp"
+#include <string>
 
-namespace whitewater::testing::detail {
-
-void announce_failure(const std::string& name, std::uint64_t seed, const std::string& id) {
-    fmt::print(stderr, "{} fails with seed {} ({}); shrinking it\n", name, seed, id);
-}
+namespace whitewater::testing {
 
 void ShrinkProgress::count_run(Clock::time_point now) {
     constexpr std::chrono::seconds interval{3};
@@ -20,4 +18,4 @@ void ShrinkProgress::count_run(Clock::time_point now) {
     fmt::print(stderr, "{}\n", line);
 }
 
-}  // namespace whitewater::testing::detail
+}  // namespace whitewater::testing

@@ -52,10 +52,6 @@ bool has_project(const std::string& source_file) {
     return !file_of_project().empty();
 }
 
-std::string kept_failures() {
-    return TestProject::current().retry_kept();
-}
-
 TestProject& TestProject::current() {
     static std::map<std::pair<std::string, std::string>, TestProject> projects;
     const std::string file = file_of_project();

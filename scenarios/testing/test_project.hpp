@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "scenarios/failure/project/retry.hpp"
-#include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 
 namespace whitewater::scenarios {
 class KnownCauses;
@@ -16,8 +16,11 @@ class KnownCauses;
 
 namespace whitewater::testing {
 
-// Returns the path of the project's whitewater.toml, or "" if there is none.
+// Returns the whitewater.toml that WHITEWATER_PROJECT names, or else the nearest one above the
+// working directory, or else above a test's source file. Returns "" if there is none.
 std::string file_of_project();
+// Notes that source file, and returns true if there is a project.
+bool has_project(const std::string& source_file);
 
 class TestProject {
   public:

@@ -13,7 +13,7 @@
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 #include "sim/base/hash.hpp"
 #include "tests/dialects/exceptions.hpp"
 #include "tests/dialects/runs.hpp"

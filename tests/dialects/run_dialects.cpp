@@ -44,7 +44,7 @@ scenarios::Scenario prepare(std::uint64_t seed, const std::vector<std::string>& 
     std::ifstream file(words[3]);
     if (!file) throw std::runtime_error("cannot read " + words[3]);
     auto scenario = adapted({std::istreambuf_iterator<char>(file), {}}, words[3]);
-    if (!scenario) throw std::runtime_error(testing::take_exemptions());
+    if (!scenario) throw std::runtime_error("this dialect can't run that scenario");
     scenario->setup.seed = seed;
     if (words.size() > 4) scenario->setup.mutation = words[4];
     return *scenario;
@@ -85,7 +85,7 @@ int run_seeds(const std::vector<std::string>& words) {
         fmt::print("{}", alarm);
         std::fflush(stdout);
         if (!alarm.empty() && first == last)
-            fmt::print("{}", testing::first_failure(scenario, seed, seed, "dialect"));
+            fmt::print("{}", testing::test_scenario(scenario, {seed}, {{}, "dialect"}).message);
         if (seed % 1000 == 0 || seed == last)
             fmt::print("seeds {}..{}: {} alarms\n", first, seed, alarms);
         std::fflush(stdout);

@@ -14,7 +14,7 @@
 #include "scenarios/runner/totals/tally.hpp"
 #include "scenarios/search/budgets/run_meter.hpp"
 #include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 #include "tests/dialects/adapter.hpp"
 #include "tests/dialects/spoken.hpp"
 #include "tests/support/project_file.hpp"
@@ -31,7 +31,8 @@ void speak(Dialect dialect) {
 std::optional<Scenario> adapted(const std::string& text, const std::string& name) {
     Result<Scenario> scenario = scenarios::parse(text, name);
     if (!scenario) throw std::runtime_error(to_text(scenario.errors().front()));
-    if (!testing::obstacle(scenario.value()).empty()) return std::nullopt;
+    if (!testing::obstacle_for_raft(scenario.value()).empty()) return std::nullopt;
+    drop_mutation(scenario.value());
     return std::move(scenario.value());
 }
 
@@ -55,7 +56,7 @@ Scenario swarm_scenario(std::uint64_t seed) {
     Scenario scenario = random_scenario(seed, testing::swarm());
     scenario.setup.seed = seed;
     scenario.source.file = "swarm";
-    if (const std::string obstacle = testing::obstacle(scenario); !obstacle.empty())
+    if (const std::string obstacle = testing::obstacle_for_raft(scenario); !obstacle.empty())
         throw std::runtime_error(
             fmt::format("the swarm's seed {} doesn't fit {}: {}", seed, name_of(spoken), obstacle));
     return scenario;

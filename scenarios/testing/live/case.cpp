@@ -255,7 +255,8 @@ void Case::check_predicates() {
                     fmt::format("always \"{}\" is violated", invariant.description),
                     invariant.caller.file, invariant.caller.line});
     for (const OpenGoal& open : goals_)
-        if (!open.goal->is_reached) open.goal->is_reached = evaluate(open.holds);
+        if (Goal& goal = *open.goal; !goal.is_reached && !goal.is_reached_in_this_case)
+            goal.is_reached_in_this_case = evaluate(open.holds);
 }
 
 void Case::recover(Caller caller) {

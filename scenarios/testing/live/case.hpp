@@ -1,41 +1,17 @@
 // One case of a property test: a live run, its recording, and the test's predicates.
 #pragma once
 
-#include <map>
-#include <optional>
 #include <string>
 #include <vector>
 #include <whitewater/detail/property_search.hpp>
 #include <whitewater/test.hpp>
 
 #include "scenarios/runner/loop/run_loop.hpp"
+#include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/live/observations.hpp"
 #include "scenarios/testing/live/recording.hpp"
 
 namespace whitewater::test::detail {
-
-// The state that a `sometimes` asks for.
-struct Goal {
-    Caller caller;
-    bool is_reached = false;
-};
-
-// The state that all cases of a test share.
-struct SharedByCases {
-    Objection (*current_exception)();
-    Caller caller;                        // of simulate()
-    std::string steps_so_far{};           // of the running case, as a scenario file
-    std::map<std::string, Goal> goals{};  // by description
-};
-
-struct CaseEnd {
-    scenarios::Scenario recording;
-    // nullopt: the live run doesn't stand for the recording, which has to run again.
-    std::optional<scenarios::RunResult> result;
-    Objection objection;           // the first one
-    scenarios::Finding assertion;  // if that is a failure
-    Caller last_call;              // that has acted
-};
 
 // No exception may pass through the simulator. So whatever goes wrong during an event is only
 // noted, and the call that is waiting throws once its step is over.

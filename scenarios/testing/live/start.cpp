@@ -49,11 +49,7 @@ Result<scenarios::Scenario> start_of(const Options& options) {
     if (start.setup.must)
         return diagnostic_at(start, {}, "'must violate' works only in a scenario file");
     if (auto errors = override_setup(start, open_settings(start)); !errors.empty()) return errors;
-    const scenarios::OptionValues& of_program = testing::raft_under_test().options;
-    const scenarios::OptionValues& of_project = testing::TestProject::current().options();
-    start.setup.options.insert(of_program.begin(), of_program.end());
-    start.setup.options.insert(of_project.begin(), of_project.end());
-    if (auto mistakes = testing::mistakes_for_raft(start); !mistakes.empty()) return mistakes;
+    if (auto mistakes = testing::fit_to_test(start); !mistakes.empty()) return mistakes;
     if (start.setup.limit == scenarios::Setup{}.limit) start.setup.limit = lifted_limit;
     start.steps.clear();
     start.source.lines.clear();

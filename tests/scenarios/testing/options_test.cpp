@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <stdexcept>
 
-#include "scenarios/testing/scenario_test.hpp"
+#include "tests/scenarios/testing/reports.hpp"
 
 namespace whitewater::testing::options_test {
 namespace {
@@ -30,8 +30,7 @@ ww_raft with_option() {
 
 void expect_failure(const std::string& setup, const char* words) {
     const std::string text = "nodes 1\n" + setup + "\nwait 1ms\n";
-    const scenarios::Scenario scenario = parts_of(text, __FILE__, 1).front().scenario;
-    EXPECT_PRED_FORMAT2(::testing::IsSubstring, words, first_failure(scenario, 1, 1, "options"));
+    EXPECT_PRED_FORMAT2(::testing::IsSubstring, words, report_of(text, "options").message);
 }
 
 [[noreturn]] void try_options() {

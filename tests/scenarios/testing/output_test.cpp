@@ -5,6 +5,8 @@
 
 #include "scenarios/failure/report/saved_explanation.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
+#include "scenarios/testing/shrink_progress.hpp"
+#include "tests/scenarios/testing/reports.hpp"
 
 namespace whitewater::testing::output_test {
 namespace {
@@ -18,7 +20,6 @@ class OutputOfTests : public ::testing::Test {
     void SetUp() override {
         ::setenv("WHITEWATER_COUNTEREXAMPLES", ::testing::TempDir().c_str(), 1);
         rc::detail::configuration();  // prints RapidCheck's seed, once for the whole program
-        take_exemptions();
     }
     void TearDown() override {
         ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
@@ -30,10 +31,6 @@ class OutputOfTests : public ::testing::Test {
         CaptureStderr();
         holds_for_generated_scenarios(texts);
         return GetCapturedStderr() + ::testing::internal::GetCapturedStdout();
-    }
-    static std::string failure_of(const std::string& text, const std::string& name,
-                                  const Property& property = {}) {
-        return first_failure(scenarios::parse(text, name).value(), 1, 1, name, property);
     }
 
     const std::string calm = "nodes 1\nliveness off\nc1 put x 1 -> ok\n";
@@ -61,7 +58,7 @@ TEST_F(OutputOfTests, HasTheExceptionOfAGenerator) {
 }
 
 TEST_F(OutputOfTests, ExplainsTheShrunkScenarioBelowIt) {
-    const std::string message = failure_of(retries, "explained");
+    const std::string message = report_of(retries, "explained").message;
     const scenarios::FailureFolder folder(::testing::TempDir() + "failure_of_explained");
     const scenarios::SavedExplanation saved = explanation_in(folder);
     ASSERT_TRUE(saved.opening);
@@ -72,25 +69,25 @@ TEST_F(OutputOfTests, ExplainsTheShrunkScenarioBelowIt) {
 
 TEST_F(OutputOfTests, HasTheScenarioEvenIfItCannotBeSaved) {
     ::setenv("WHITEWATER_COUNTEREXAMPLES", "/dev/null", 1);
-    const std::string message = failure_of(retries, "unsaved");
+    const std::string message = report_of(retries, "unsaved").message;
     for (const char* part : {"no_dedup", "  id: exactly_once.", "could not be saved"})
         EXPECT_PRED_FORMAT2(IsSubstring, part, message);
 }
 
 TEST_F(OutputOfTests, AnnouncesAFailureBeforeTheNextRun) {
-    const auto never_holds = [](const scenarios::RunResult&) {
+    const auto never_holds = [](const auto&) {
         std::cerr << "run\n";
         return "it is wrong";
     };
     CaptureStderr();
-    failure_of(calm, "early", never_holds);
+    holds_for_generated_scenarios(rc::gen::just(calm), never_holds, "early");
     const std::string output = GetCapturedStderr();
-    EXPECT_TRUE(output.starts_with("run\nearly fails with seed 1 (property.failed)")) << output;
+    EXPECT_TRUE(output.starts_with("run\nearly fails with seed ")) << output;
 }
 
 TEST_F(OutputOfTests, ShowsProgressEveryThreeSeconds) {
-    detail::ShrinkProgress progress;
-    const detail::ShrinkProgress::Clock::time_point start;
+    ShrinkProgress progress;
+    const ShrinkProgress::Clock::time_point start;
     CaptureStderr();
     for (const int second : {10, 12, 13, 15})
         progress.count_run(start + std::chrono::seconds(second));

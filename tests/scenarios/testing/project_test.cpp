@@ -5,7 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenarios/testing/scenario_test.hpp"
+#include "scenarios/testing/rapidcheck.hpp"
+#include "scenarios/testing/test_project.hpp"
+#include "tests/scenarios/testing/reports.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::testing::project_test {
@@ -26,12 +28,12 @@ class ProjectOfTests : public ::testing::Test {
         ::unsetenv("WHITEWATER_PROJECT");
         ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
         run_options().known.clear();
-        take_exemptions();
         fs::remove_all(folder);
     }
     static std::string failure_of(const std::string& text) {
-        return first_real_failure(scenarios::parse(text, "text").value(), 1, 3, "project");
+        return report_of(text, "project", 3).message;
     }
+    static std::string kept_failures() { return TestProject::current().retry_kept(); }
 
     const fs::path folder = fs::path(::testing::TempDir()) /
                             ::testing::UnitTest::GetInstance()->current_test_info()->name();
@@ -42,9 +44,10 @@ class ProjectOfTests : public ::testing::Test {
 };
 
 TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
-    EXPECT_EQ(failure_of(retries), "");
+    const ScenarioReport known = report_of(retries, "project");
+    EXPECT_EQ(known.kind, ScenarioReport::Kind::skip);
     EXPECT_EQ(failure_of("nodes 1\nwait 1s\n"), "");
-    EXPECT_NE(take_known_failures().find("failures/duplicate-write"), std::string::npos);
+    EXPECT_NE(known.printed.find("failures/duplicate-write"), std::string::npos);
     EXPECT_NE(failure_of("nodes 1\nexpect n1 is down\n"), "");
     EXPECT_EQ(kept_failures(), "");
     EXPECT_EQ(swarm().base.setup.mutation, "no_dedup");
@@ -53,17 +56,17 @@ TEST_F(ProjectOfTests, ExcusesItsKnownFailureAndSaysSo) {
 TEST_F(ProjectOfTests, FailsIfItsKnownFailureHasBecomeFarMoreFrequentInTheSwarm) {
     std::ofstream(folder / "whitewater/failures/duplicate-write/cause.json")
         << R"({"symptoms": ["exactly_once.executed_again"], "needs": [], "runs": 1, "of": 99999})";
-    EXPECT_EQ(failure_of(retries), "");
-    std::string failure;
-    for (std::uint64_t seed = 1; seed <= 30 && failure.empty(); ++seed)
-        failure = first_real_failure(random_scenario(seed, swarm()), seed, seed, "project");
+    EXPECT_EQ(report_of(retries, "project").kind, ScenarioReport::Kind::skip);
+    ::testing::internal::CaptureStdout();
+    EXPECT_FALSE(holds_for_random_scenarios());
+    const std::string failure = ::testing::internal::GetCapturedStdout();
     EXPECT_NE(failure.find("exactly_once.executed_again"), std::string::npos);
 }
 
 TEST_F(ProjectOfTests, FailsForAKeptFailureThatIsNotKnown) {
     std::ofstream(file) << "\n";
     EXPECT_NE(kept_failures().find("exactly_once.executed_again"), std::string::npos);
-    EXPECT_NE(failure_of(retries), "");
+    EXPECT_EQ(report_of(retries, "project").kind, ScenarioReport::Kind::failure);
 }
 
 TEST_F(ProjectOfTests, FailsEachTestIfItsFileHasAMistake) {

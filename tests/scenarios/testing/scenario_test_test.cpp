@@ -1,12 +1,11 @@
 // Tests of other projects share the seeds in CI, and get failures that are shrunk.
-#include "scenarios/testing/scenario_test.hpp"
-
 #include <cstdlib>
 #include <filesystem>
 
 #include "scenarios/testing/googletest.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
 #include "sim/trace/file.hpp"
+#include "tests/scenarios/testing/reports.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::testing::scenario_test_test {
@@ -28,28 +27,44 @@ const char* const forgetful =
     "nodes 3\nclients 2\nmutation no_dedup\nnetwork loss 2%\n"
     "load c1 c2 append 100% on 2 keys every 5ms..20ms for 5s\n";
 
+using Kind = test::detail::Objection::Kind;
+
 scenarios::Scenario scenario_of(const std::string& text) {
-    return parts_of(text, __FILE__, __LINE__).front().scenario;
+    return scenarios::parse(text, "").value();
 }
 
-TEST(ScenarioParts, ShareTheSeeds) {
-    ::setenv("WHITEWATER_SEEDS", "60", 1);
-    const std::vector<ScenarioPart> parts =
-        parts_of("nodes 3\nawait leader within 5s\n", "some/raft_test.cpp", 7);
-    ::unsetenv("WHITEWATER_SEEDS");
-    ASSERT_EQ(parts.size(), 3U);
+TEST(ScenarioParts, KeepTheirNamesWhateverTheSeedsAndTheFile) {
+    ::setenv("WHITEWATER_SEEDS", "30", 1);
+    const std::vector<ScenarioTest> parts =
+        tests_of("nodes 3\nawait leader within 5s\n", {"some/raft_test.cpp", 7});
+    ASSERT_EQ(parts.size(), 4U);
     EXPECT_EQ(parts[0].name, "raft_test_7_seeds_1_to_25");
-    EXPECT_EQ(parts[2].name, "raft_test_7_seeds_51_to_60");
-    EXPECT_EQ(parts[2].first, 51U);
-    EXPECT_EQ(parts[2].last, 60U);
+    EXPECT_EQ(parts[3].name, "raft_test_7_seeds_76_to_100");
+    EXPECT_EQ(parts[1].body().kind, Kind::none);
+    EXPECT_EQ(parts[2].body().kind, Kind::skip);
+    ::setenv("WHITEWATER_SEEDS", "many", 1);
+    EXPECT_EQ(parts[2].body().kind, Kind::mistake);
+    ::unsetenv("WHITEWATER_SEEDS");
+    EXPECT_EQ(tests_of("no/such-file.v2.scenario", {}).at(1).name, "such_file_v2_seeds_26_to_50");
+}
+
+TEST(ScenarioParts, TakeTheirShareOfEveryHundredSeeds) {
+    ::setenv("WHITEWATER_SEEDS", "130", 1);
+    ::setenv("WHITEWATER_VERBOSE", "1", 1);
+    ::testing::internal::CaptureStdout();
+    tests_of("nodes 1\nliveness off\nwait 1s\n", {}).at(1).body();
+    const std::string lines = ::testing::internal::GetCapturedStdout();
+    ::unsetenv("WHITEWATER_SEEDS");
+    ::unsetenv("WHITEWATER_VERBOSE");
+    EXPECT_TRUE(lines.starts_with("exempt in 30 of 30 runs: ")) << lines;
+    EXPECT_NE(lines.find("first with seed 26: "), std::string::npos) << lines;
 }
 
 TEST(ScenarioParts, NameMistakes) {
     const auto mistake = [](const std::string& source) {
-        return parts_of(source, __FILE__, 12).front().mistake;
+        return tests_of(source, {}).back().body().message;
     };
-    EXPECT_EQ(mistake("missing.scenario"),
-              std::string("there is no file missing.scenario here or next to ") + __FILE__);
+    EXPECT_NE(mistake("missing.scenario").find("no file missing.scenario"), std::string::npos);
     EXPECT_NE(mistake("nodes 3\nawait lieder within 5s\n").find(":2:"), std::string::npos);
     EXPECT_NE(mistake("nodes 3\nmutation nope\nwait 1s\n").find("no mutation"), std::string::npos);
 }
@@ -57,12 +72,12 @@ TEST(ScenarioParts, NameMistakes) {
 TEST(ScenarioFailures, AreShrunkAndSaved) {
     const std::filesystem::path folder = ::testing::TempDir() + "whitewater.counterexamples";
     ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
-    const std::string failure = first_failure(scenario_of(forgetful), 1, 100, "retries");
+    const std::string failure = report_of(forgetful, "retries", 100).message;
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
     EXPECT_NE(failure.find("\n  id: exactly_once."), std::string::npos) << failure;
-    const std::string text = testing::read_file(folder / "failure_of_retries.scenario");
+    const std::string text = testing::read_file(folder / "failure_of_retries/shrunk.scenario");
     EXPECT_EQ(text.find("load"), std::string::npos) << "the load is not written out:\n" << text;
-    const std::string trace = testing::read_file(folder / "failure_of_retries.trace");
+    const std::string trace = testing::read_file(folder / "failure_of_retries/shrunk.trace");
     const Result<sim::Trace> recorded = sim::read_trace(as_bytes(trace), "the trace");
     ASSERT_TRUE(recorded);
     EXPECT_TRUE(recorded.value().verdict.starts_with("safety: exactly_once"));
@@ -71,38 +86,26 @@ TEST(ScenarioFailures, AreShrunkAndSaved) {
         EXPECT_NE(report.find(part), std::string::npos) << part << "\nis not in\n" << report;
     EXPECT_NE(testing::read_file(folder / "failure_of_retries/calls.txt").find("   <== "),
               std::string::npos);
-    EXPECT_EQ(testing::read_file(folder / "failure_of_retries/shrunk.trace"), trace);
 }
 
 TEST(ScenarioFailures, DontExistIfTheBugIsExpected) {
     const std::string must = "\nmust violate exactly_once within 50 seeds\n";
     std::string text = forgetful;
     text.insert(text.find("\nload"), must);
-    const std::vector<ScenarioPart> parts = parts_of(text, __FILE__, 1);
-    ASSERT_EQ(parts.size(), 1U);
-    EXPECT_EQ(parts[0].last, 50U);
-    EXPECT_EQ(first_failure(parts[0].scenario, 1, 50, "expected"), "");
+    EXPECT_EQ(tests_of(text, {}).front().body().kind, Kind::none);
     text.erase(text.find("mutation"), std::string("mutation no_dedup\n").size());
-    EXPECT_NE(first_failure(scenario_of(text), 1, 3, "expected").find("none of 3 seeds violates"),
+    EXPECT_NE(report_of(text, "expected", 3).message.find("none of 3 seeds violates"),
               std::string::npos);
 }
 
-TEST(Exemptions, AreCountedUntilTheyAreTaken) {
-    take_exemptions();
-    const scenarios::Scenario scenario = scenario_of("nodes 1\nliveness off\nwait 1s\n");
-    EXPECT_EQ(first_failure(scenario, 4, 6, "unchecked"), "");
-    const std::string lines = take_exemptions();
-    EXPECT_TRUE(lines.starts_with("exempt in 3 of 3 runs: ")) << lines;
-    EXPECT_NE(lines.find("first with seed 4: "), std::string::npos) << lines;
-    EXPECT_EQ(take_exemptions(), "");
+TEST(ScenarioFailures, IncludeAFaultWithoutAnEffect) {
+    EXPECT_EQ(report_of("drop timeout_now from n1 to n2 for 1ms\nwait 1s\n", "idle").kind,
+              Kind::failure);
 }
 
 // Makes a word known until the test ends.
 struct Knowing {
-    explicit Knowing(const std::string& word) {
-        run_options().known = {word};
-        take_exemptions();
-    }
+    explicit Knowing(const std::string& word) { run_options().known = {word}; }
     ~Knowing() { run_options() = {}; }
 };
 
@@ -111,19 +114,16 @@ TEST(KnownFindings, ExcuseTheirConsequences) {
     scenarios::Scenario scenario =
         scenario_of(read_project_file("scenarios/library/bug_demos/ack_before_fsync.scenario"));
     scenario.setup.must.reset();
-    const std::uint64_t seed = scenario.setup.seed;
-    EXPECT_EQ(first_real_failure(scenario, seed, seed, "known"), "");
-    EXPECT_NE(take_exemptions().find("durability.at_election in 1 run"), std::string::npos);
+    ::testing::internal::CaptureStdout();
+    EXPECT_NE(test_scenario(scenario, {scenario.setup.seed}, {{}, "known"}).kind, Kind::failure);
+    EXPECT_NE(::testing::internal::GetCapturedStdout().find("durability.at_election in 1 run"),
+              std::string::npos);
 }
 
 TEST(KnownFindings, ThatEndEveryRunAreNoPass) {
     const Knowing knowing("expect");
-    const scenarios::Scenario scenario = scenario_of("nodes 1\nexpect leaders = 2\n");
-    EXPECT_NE(first_failure(scenario, 1, 2, "ended").find("no run passed"), std::string::npos);
-    EXPECT_TRUE(have_all_ended());
-    EXPECT_EQ(first_failure(scenario_of("nodes 1\nwait 1s\n"), 1, 1, "fine"), "");
-    EXPECT_FALSE(have_all_ended());
-    EXPECT_EQ(vacuity(), "");
+    EXPECT_EQ(report_of("nodes 1\nexpect leaders = 2\n", "ended", 2).kind, Kind::skip);
+    EXPECT_EQ(report_of("nodes 1\nwait 1s\n", "fine").kind, Kind::none);
 }
 
 TEST(Properties, FailIfKnownFindingsEndEveryRun) {
@@ -134,7 +134,7 @@ TEST(Properties, FailIfKnownFindingsEndEveryRun) {
 
 TEST(Properties, HoldForRandomScenarios) {
     std::uint64_t runs = 0;
-    EXPECT_TRUE(holds_for_random_scenarios([&runs](const scenarios::RunResult&) {
+    EXPECT_TRUE(holds_for_random_scenarios([&runs](const FinishedRun&) {
         ++runs;
         return "";
     }));
@@ -144,14 +144,12 @@ TEST(Properties, HoldForRandomScenarios) {
 TEST(Properties, AreShrunkWithTheirScenario) {
     const std::filesystem::path folder = ::testing::TempDir() + "whitewater.properties";
     ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
-    const auto few_elections = [](const scenarios::RunResult& run) {
+    const auto few_elections = [](const FinishedRun& run) {
         return run.figures.elections < 3 ? "" : "there are too many elections";
     };
-    const Result<scenarios::Scenario> elections = scenarios::parse(
-        "nodes 3\nrepeat 4 times\n  await leader within 5s\n  crash leader for 1s\n  wait 2s\n",
-        "elections.scenario");
-    const std::string failure =
-        first_failure(elections.value(), 1, 100, "elections", few_elections);
+    ::testing::internal::CaptureStdout();
+    EXPECT_FALSE(holds_for_random_scenarios(few_elections, "elections"));
+    const std::string failure = ::testing::internal::GetCapturedStdout();
     ::unsetenv("WHITEWATER_COUNTEREXAMPLES");
     EXPECT_NE(failure.find("doesn't hold: there are too many elections"), std::string::npos)
         << failure;
@@ -162,14 +160,13 @@ TEST(Properties, AreShrunkWithTheirScenario) {
 
     ::setenv("WHITEWATER_REPLAY", saved.c_str(), 1);
     std::uint64_t runs = 0;
-    const auto counted = [&](const scenarios::RunResult& run) {
+    const auto counted = [&](const FinishedRun& run) {
         ++runs;
         return few_elections(run);
     };
     EXPECT_FALSE(holds_for_random_scenarios(counted, "elections"));
     EXPECT_EQ(runs, 1U);
     EXPECT_TRUE(holds_for_random_scenarios({}, "elections"));
-    EXPECT_EQ(replayed_failure("another_test"), std::nullopt);
     ::unsetenv("WHITEWATER_REPLAY");
 }
 
@@ -187,15 +184,13 @@ std::string saved_scenario(const std::string& name) {
     return testing::read_file(::testing::TempDir() + "failure_of_" + name + "/shrunk.scenario");
 }
 
-TEST(Generators, MayHaveFaultsWithoutAnEffect) {
-    const auto texts = rc::gen::just<std::string>(
-        "nodes 3\ndrop timeout_now from n1 to n2 for 1ms\nc1 put x 1 -> ok\n");
-    std::uint64_t runs = 0;
-    EXPECT_TRUE(holds_for_generated_scenarios(texts, [&runs](const scenarios::RunResult&) {
-        ++runs;
-        return "";
-    }));
-    EXPECT_GT(runs, 0U) << "the property must see these runs";
+TEST(Generators, MayHaveFaultsWithoutAnEffectButNotOnlySuch) {
+    const std::string idle = "drop timeout_now from n1 to n2 for 1ms\nc1 put x 1 -> ok\n";
+    const auto is_never_idle = [](const FinishedRun& run) { return run.seed == 0 ? "" : "seen"; };
+    EXPECT_TRUE(holds_for_generated_scenarios(rc::gen::element(idle, std::string("wait 1s\n"))));
+    EXPECT_NE(failure_with(rc::gen::just(idle), is_never_idle, "idle").find("seen"),
+              std::string::npos);
+    EXPECT_NE(failure_with(rc::gen::just(idle), {}, "idle").find("vacuous"), std::string::npos);
 }
 
 TEST(Generators, GetThePlaceOfAMistake) {
@@ -221,7 +216,7 @@ TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
         return "nodes 4\nliveness off\n" +
                (value == 0 ? "restart n1\n" : "wait " + std::to_string(value) + "s\n");
     });
-    const auto is_short = [](const scenarios::RunResult& run) {
+    const auto is_short = [](const FinishedRun& run) {
         return run.figures.ended.us < 3'000'000 ? "" : "it is too long";
     };
     EXPECT_NE(failure_with(texts, is_short, "long").find("doesn't hold: it is too long"),

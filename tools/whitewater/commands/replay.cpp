@@ -87,6 +87,16 @@ std::vector<Diagnostic> errors_in_files(const Parsed& parsed, std::optional<Seed
                          outputs_given(parsed, {"html", "trace"}));
 }
 
+// One run that passes doesn't show that the failure of a folder is gone.
+int debug_saved_run(const FailureFile& saved, const RunCommandOptions& options,
+                    std::optional<sim::Seq> event) {
+    const int code = debug_failure(options, event);
+    if (code != 0 || saved.folder.empty()) return code;
+    print_err("to learn whether the failure is gone, run {}\n",
+              saved.saved.of_property ? saved.saved.test_command : "replay without a debugger");
+    return exit_code(scenarios::Verdict::undecided);
+}
+
 // Loads the failure that the command line names, with its saved options and its Raft, and then
 // replays it, or runs it for a debugger. With --base, it first says whether the failure is new.
 // Returns the exit code.
@@ -122,7 +132,7 @@ int replay_or_debug(const Parsed& parsed, std::optional<Seeds> seed, RunCommandO
     // choose_raft() has removed the scenarios that this Raft can't run.
     if (options.scenarios.empty()) return report_nothing_applicable(options);
     options.persistent_workers.reset();  // each run of a replay gets a fresh program
-    if (debugs) return debug_failure(options, event);
+    if (debugs) return debug_saved_run(found.value(), options, event);
     catch_interrupts();
     if (has_base)
         errors = print_verdict_on_base(text_of(parsed, "base"), found.value(),

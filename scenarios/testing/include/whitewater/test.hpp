@@ -34,6 +34,7 @@
 #include <optional>
 #include <string>
 #include <vector>
+#include <whitewater/detail/property_search.hpp>
 
 namespace rc {
 template <typename T>
@@ -47,15 +48,6 @@ class Case;
 }
 
 using Duration = std::chrono::microseconds;  // simulated time
-
-// The place of a call in your test, for the scenario and for messages. Leave this argument out.
-struct Caller {
-    // NOLINTNEXTLINE(google-explicit-constructor)
-    Caller(const char* in_file = __builtin_FILE(), int on_line = __builtin_LINE())
-        : file(in_file), line(on_line) {}
-    const char* file;
-    int line;
-};
 
 enum class Node : int {};  // a server
 inline constexpr Node n1{1}, n2{2}, n3{3}, n4{4}, n5{5}, n6{6}, n7{7};
@@ -270,7 +262,8 @@ struct Options {
 
 // Runs `body` on a new cluster for each of RapidCheck's cases, under all built-in checks. There are
 // 100, unless RC_PARAMS sets max_success. Each has another seed, and `*generator` draws a value.
-// The first failure is shrunk, saved as failure_of_SUITE.TEST, and reported once to GoogleTest.
+// The first failure is shrunk, saved as failure_of_SUITE.TEST, and reported once to GoogleTest. It
+// is fatal if your assertion was. In a loop or a property, the calls after that do nothing.
 //
 // It tests the Raft that WHITEWATER_ADAPTER or WHITEWATER_RAFT names, or else that of
 // whitewater.toml, or else Whitewater's own.

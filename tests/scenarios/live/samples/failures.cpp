@@ -1,8 +1,11 @@
 // Tests that fail or skip on purpose. ../check runs them, and reads what they leave behind.
 #include <stdexcept>
 #include <whitewater/test.hpp>
+// This needs the header of GoogleTest.
+#include <rapidcheck/gtest.h>
 
 #include "scenarios/testing/googletest.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
 
 namespace whitewater::test::failures {
@@ -122,7 +125,57 @@ TEST(Guest, Transfers) {
     });
 }
 
-TEST(Older, Expect) {
+TEST(Fails, WithALog) {
+    simulate({}, [](Cluster& cluster) {
+        RC_LOG() << "my own log";
+        RC_ASSERT(cluster.nodes().empty());
+    });
+}
+
+TEST(Fails, Fatally) {
+    ASSERT_NO_FATAL_FAILURE(simulate({}, [](Cluster&) { FAIL(); }));
+    std::cout << "the test went on\n";
+}
+
+TEST(Fails, SometimesOnlyInDiscardedCases) {
+    simulate({}, [](Cluster& cluster) {
+        const bool is_rare = *rc::gen::arbitrary<bool>();
+        cluster.sometimes("rare", [=](const ClusterView&) { return is_rare; });
+        RC_PRE(!is_rare);
+    });
+}
+
+TEST(Fails, InACallbackOfTheSimulator) {
+    testing::run_options().watch = [](const auto&) { RC_FAIL("from a callback"); };
+    simulate({}, [](Cluster&) {});
+}
+
+TEST(Fails, WithTwoDraws) {
+    simulate({}, [](Cluster& cluster) {
+        const int first = *rc::gen::resize(100, rc::gen::inRange(0, 1'000));
+        const auto rest = *rc::gen::resize(30, rc::gen::arbitrary<std::vector<std::uint8_t>>());
+        std::cout << "body " << first << " " << rc::toString(rest) << "\n";
+        RC_PRE(std::getenv("DISCARD") == nullptr);
+        cluster.run_for(first * 1ms);
+        EXPECT_TRUE(first < 100 || rest.size() < 3);
+    });
+}
+
+RC_GTEST_PROP(Fails, InsideAProperty, ()) {
+    simulate({.nodes = *rc::gen::element(3, 3, 3, 5)}, [](Cluster& cluster) {
+        std::cout << "body " << cluster.nodes().size() << "\n";
+        EXPECT_EQ(cluster.nodes().size(), 3U);
+    });
+}
+
+TEST(Holds, IgnoresTheResult) {
+    testing::holds_for_random_scenarios([](const auto&) {
+        EXPECT_EQ(1, 2);
+        return "";
+    });
+}
+
+TEST(Holds, Expect) {
     const auto plans = rc::gen::just(std::string("nodes 3\nc1 put x 1 -> ok\n"));
     const auto none = [](auto& run) {
         EXPECT_EQ(run.figures.elections, 0U);
@@ -131,7 +184,7 @@ TEST(Older, Expect) {
     EXPECT_TRUE(testing::holds_for_generated_scenarios(plans, none, "expect"));
 }
 
-TEST(Older, RcAssert) {
+TEST(Holds, RcAssert) {
     const auto none = [](auto& run) {
         RC_ASSERT(run.figures.elections == 0U);
         return "";
@@ -140,7 +193,7 @@ TEST(Older, RcAssert) {
     EXPECT_TRUE(testing::holds_for_generated_scenarios(plans, none, "rc_assert"));
 }
 
-TEST(Older, Words) {
+TEST(Holds, Words) {
     const auto plans = rc::gen::just(std::string("nodes 3\nc1 put x 1 -> ok\n"));
     const auto never = [](auto&) { return "my own words"; };
     EXPECT_TRUE(testing::holds_for_generated_scenarios(plans, never, "words"));
