@@ -177,6 +177,7 @@ class Checkers {
     void vote_once_per_term(const ObservedServer& s, CastVote vote);
     void keeps_saved_vote(const ObservedServer& s, CastVote written);
     bool is_for_winner(CastVote vote) const;
+    bool may_have_sent_vote(const ObservedServer& s, Term term);
     void vote_received(ObservedServer& s, NodeId voter, Term term);
     void counts_votes_sent(ObservedServer& s, NodeId voter, Term term);
     void monotonic_term(const ObservedServer& s, Term term);

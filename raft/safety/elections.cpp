@@ -187,7 +187,14 @@ void Checkers::voted(ObservedServer& s, CastVote vote) {
     monotonic_term(s, vote.term);
     if (vote.candidate == nobody) return;
     vote_once_per_term(s, vote);
+    if (vote.term > s.vote.term && vote.candidate == s.vote.candidate) s.repeated_in = vote.term;
     s.vote = vote;
+}
+
+// If the adapter doesn't describe its messages, any vote may have been sent, except for one that
+// only stayed on the disk while the term was saved first.
+bool Checkers::may_have_sent_vote(const ObservedServer& s, Term term) {
+    return !findings().has({Evidence::votes_sent}) && s.repeated_in != term;
 }
 
 bool Checkers::is_for_winner(CastVote vote) const {
@@ -208,7 +215,7 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     const bool is_given = conflicts(s.vote_sent);
     if (!is_given && !conflicts(s.vote)) return;
     const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
-    const Facts facts{{FindingFact::vote_was_unused, !is_given},
+    const Facts facts{{FindingFact::vote_was_unused, !is_given && !may_have_sent_vote(s, vote.term)},
                       {FindingFact::vote_is_for_winner, is_for_winner(vote)}};
     report_with(Check::vote_once_per_term, facts, [&] {
         return details(

@@ -100,7 +100,8 @@ struct ObservedServer {
     Configuration configuration;  // that it says it uses
     Time lease_end;
 
-    CastVote vote;  // the latest, durable or not
+    CastVote vote;     // the latest, durable or not
+    Term repeated_in;  // the latest term that began with the same vote as the one before
     CastVote
         vote_sent;  // the latest that a candidate may count: sent, or its own if it was elected
     VotesForCandidate votes;

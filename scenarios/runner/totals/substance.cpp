@@ -22,6 +22,14 @@ const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeat
                                                                              : &found->second;
 }
 
+// Returns true if the adapter shows its log, but has never reported a commit.
+bool hides_commits(const Tally& tally) {
+    const auto commits = static_cast<std::size_t>(raft::Check::monotonic_commit);
+    return tally.checked && !tally.checked->test(commits) &&
+           tally.exemptions.contains("not_checked.monotonic_commit") &&
+           !tally.exemptions.contains("not_checked.log_matching");
+}
+
 // Returns why a search without failures has still proved nothing: an excuse is unknown, no run
 // passed, no operation was answered, or a declared feature never worked although enough runs asked
 // for it.
@@ -42,6 +50,11 @@ std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
         return {make_finding(Verdict::vacuous, "campaign.nothing_answered",
                              fmt::format("none of {} operations got an answer", tally.operations))};
     std::vector<Finding> findings;
+    if (hides_commits(tally))
+        findings.push_back(make_finding(
+            Verdict::vacuous, "unused_feature.commit_index",
+            "entries were applied, but each status had the commit index 0, so nothing checked that "
+            "committed entries survive"));
     // `fairness` sums up the chances that the runs gave the feature. With too few, coverage_line()
     // only mentions it.
     for (const WatchedFeature& feature : watched_features)

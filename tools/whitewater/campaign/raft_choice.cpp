@@ -8,6 +8,7 @@
 
 #include "scenarios/failure/files.hpp"
 #include "scenarios/failure/project/kept_failure.hpp"
+#include "sim/base/hash.hpp"
 #include "sim/trace/binary.hpp"
 #include "sim/trace/file.hpp"
 #include "tools/whitewater/adapters/libraries/builder.hpp"
@@ -16,6 +17,7 @@
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
 
@@ -88,6 +90,15 @@ bool names_saved_run(const Parsed& parsed) {
         return scenarios::FailureFolder(file).is_complete();
     const Result<Bytes> bytes = read_input(file);
     return bytes && is_trace(bytes.value());
+}
+
+// Returns a text that changes with any file that git tracks in the folder, or "" without git.
+std::string hash_of_tracked_files(const std::filesystem::path& folder) {
+    std::uint64_t hash = 0;
+    for (const std::string& name : git_list(folder, "ls-files -z"))
+        if (const Result<Bytes> content = read_file(folder / name))
+            hash = hash_text(as_text(content.value()), hash_text(name, hash));
+    return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
 }
 
 // Returns the mistakes if an output would replace the project's file or its Raft.
@@ -220,6 +231,8 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
         return;
     }
     const scenarios::RaftSource& source = options.guest->source();
+    if (is_by_project && !source.command.empty())
+        options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
     std::error_code ignored;
     const std::string old_files =
         std::filesystem::exists(source.upgrade_from, ignored) ? upgrade_words(source) : "";

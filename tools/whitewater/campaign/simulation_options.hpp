@@ -53,6 +53,8 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     bool has_opened_raft = false;
     bool is_raft_of_project = false;  // so `run` needs no option to select it
     std::string replay_option;        // what `replay FOLDER` needs for that, after a space
+    // Continues raft() in a plan, because the hash of a command misses what it imports.
+    std::string sources_of_program;
 
     // Returns the title and hash of the Raft to test; empty for ours.
     std::string raft() const { return guest == nullptr ? "" : guest->title_and_hash(); }

@@ -103,7 +103,7 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
         plan.raft_option = options.replay_option.empty() ? "" : "--no-project";
         return plan;
     }
-    plan.raft = options.raft();
+    plan.raft = options.raft() + options.sources_of_program;
     plan.raft_title = options.guest->title();
     plan.raft_name = options.guest->raft().adapter().name();
     plan.raft_option = options.guest->option();

@@ -218,6 +218,11 @@ class BaseOpener {
         // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
         if (!has_project) {
+            // In an empty folder, the borrowed files may be the whole Raft.
+            if (!shares_a_source(folder_, files.below, plan))
+                return mistake(fmt::format("{} {} has none of this project's sources; name an "
+                                           "earlier version of the project{}",
+                                           use_.noun, name_, use_.way_out));
             print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
@@ -327,6 +332,7 @@ Result<Base> open_older(const std::string& name, const Project& project,
         return opener.mistake("Whitewater's own Raft has no other version; name yours with --raft");
     try {
         hide_repository_from_cache();
+        announce_change(opener.folder());
         Result<Base> base = opener.open();
         if (!base) return base;
         const Guest& change = *options.guest;

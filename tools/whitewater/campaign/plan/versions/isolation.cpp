@@ -45,6 +45,10 @@ void hide_repository_from_cache() {
     ::setenv(variable, (others == nullptr ? cache : cache + ":" + others).c_str(), 1);
 }
 
+void announce_change(const fs::path& folder) {
+    ::setenv("WHITEWATER_CHANGE", fs::weakly_canonical(folder).c_str(), 1);
+}
+
 std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
     std::error_code ignored;
     for (const std::string& file : libraries_of_both(change, base))

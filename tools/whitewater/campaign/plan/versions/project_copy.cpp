@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "sim/base/hash.hpp"
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/adapters/libraries/builder.hpp"
@@ -88,6 +90,15 @@ std::string content_of(const fs::path& file) {
     if (fs::is_symlink(file)) return fs::read_symlink(file);
     const Result<Bytes> bytes = read_file(file);
     return std::string(bytes ? as_text(bytes.value()) : "");  // copying reports the error
+}
+
+bool shares_a_source(const fs::path& project, const fs::path& prefix, const CopyPlan& plan) {
+    const CopyPlan files = sources_in(project);
+    return std::any_of(files.begin(), files.end(), [&](const auto& entry) {
+        const std::string extension = entry.first.extension();
+        const bool is_prose = extension.empty() || extension == ".md" || extension == ".txt";
+        return !is_prose && plan.contains(prefix / entry.first);
+    });
 }
 
 // Takes only paths that look like an adapter's, because any other file may be part of the changed

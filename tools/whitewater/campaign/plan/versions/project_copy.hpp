@@ -21,6 +21,10 @@ CopyPlan files_of(const BaseFiles& version);
 // "whitewater" or "adapter".
 void add_missing_adapter(const std::filesystem::path& donor, const std::filesystem::path& prefix,
                          CopyPlan& plan);
+
+// Returns true if the plan has one of the project's source files, at its path below `prefix`.
+bool shares_a_source(const std::filesystem::path& project, const std::filesystem::path& prefix,
+                     const CopyPlan& plan);
 // Returns a file's bytes, or the target of a link. They are empty if it can't be read.
 std::string content_of(const std::filesystem::path& file);
 
