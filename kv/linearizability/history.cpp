@@ -9,6 +9,7 @@
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::linearizability {
 
@@ -51,8 +52,8 @@ std::string describe(const ValueView& value) {
     if (!value) return "none";
     constexpr std::size_t max_length = 48;
     if (value->size() <= max_length) return fmt::format("\"{}\"", printable(*value));
-    return fmt::format("\"{}...{}\" ({} bytes)", printable(value->substr(0, max_length / 2)),
-                       printable(value->substr(value->size() - max_length / 2)), value->size());
+    return fmt::format("\"{}...{}\" ({} bytes)", printable(utf8_prefix(*value, max_length / 2)),
+                       printable(utf8_suffix(*value, max_length / 2)), value->size());
 }
 
 std::string client_name(NodeId client) {

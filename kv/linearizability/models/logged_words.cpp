@@ -5,6 +5,7 @@
 
 #include "kv/linearizability/models/causes.hpp"
 #include "sim/base/printable.hpp"
+#include "sim/base/utf8.hpp"
 
 namespace whitewater::linearizability {
 
@@ -12,7 +13,7 @@ std::string short_text(const Datum& datum) {
     constexpr std::size_t max_length = 60;
     const std::string text = to_text(datum);
     if (text.size() <= max_length) return printable(text);
-    return printable(text.substr(0, max_length)) + "...";
+    return printable(utf8_prefix(text, max_length)) + "...";
 }
 
 Object::Object(const Log& log, const Core& about) {

@@ -64,4 +64,10 @@ std::optional<Diagnostic> Log::nil_argument_error(const Logged& logged) const {
         ""};
 }
 
+std::optional<bool> as_flag(const Datum& value) {
+    const bool is_bit = value.kind == Datum::Kind::integer && (value.integer | 1) == 1;
+    if (!is_bit && value.kind != Datum::Kind::boolean) return std::nullopt;
+    return value.integer != 0;
+}
+
 }  // namespace whitewater::linearizability

@@ -77,6 +77,22 @@ struct Logged {
     Datum::Kind key_kind = Datum::Kind::text;  // `name` if it is a number or a keyword
 };
 
+// What a reply says about the state of its key, apart from the value of a read.
+struct StatedValue {
+    enum class Role : std::uint8_t {
+        found,    // whether the key existed before the operation
+        before,   // its value then
+        after,    // its value afterwards
+        unclear,  // one of these, or something else
+    };
+    Role role{};
+    Datum value;
+    std::string_view field;  // as the file names it
+};
+
+// Returns the meaning of true, false, 1, or 0.
+std::optional<bool> as_flag(const Datum& value);
+
 // An action of Jepsen's nemesis.
 struct Disturbance {
     std::string what;
@@ -135,6 +151,7 @@ struct Log {
     // The names of those processes that got their numbers from the reader.
     std::map<std::uint32_t, std::string> process_names{};
     std::vector<UnknownField> unknown_fields{};
+    std::multimap<std::uint32_t, StatedValue> replies_to_writes{};  // by Logged::number
     std::string_view style{};  // "csv" or "porcupine-json", if that was read like JSON Lines
     bool has_whole_operations = false;  // true if one line has both the call and the end
 

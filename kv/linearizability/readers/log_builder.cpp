@@ -293,7 +293,9 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     operation.end_column = event.column;
     if (event.id.empty()) open_[event.process].reset();
     if (!event.other_fields.empty()) note_other_fields(event, operation);
-    if (ending == Ending::ok) note_contradictions(event, operation);
+    if (ending != Ending::ok) return std::nullopt;
+    note_contradictions(event, operation);
+    take_stated_values(event, operation);
     return std::nullopt;
 }
 

@@ -37,6 +37,7 @@ struct LoggedEvent {
     // The file's names for the fields of the key and the value; empty if they are the usual ones.
     std::string_view key_field{};
     std::string_view value_field{};
+    std::vector<StatedValue> stated{};
 
     // Sets the key. A number keeps its spelling.
     void take_key(const Datum& datum, DataStore& store);
@@ -122,6 +123,8 @@ class LogBuilder {
     std::string handle_of(const LoggedEvent& event) const;
     std::string line_text(int line) const;
     void note_contradictions(const LoggedEvent& end, const Logged& operation);
+    void take_flag_of_read(const StatedValue& flag, Logged& read);
+    void take_stated_values(const LoggedEvent& end, Logged& operation);
     void note_other_fields(const LoggedEvent& event, const Logged& operation);
     std::optional<Diagnostic> place_by_time();
     std::optional<Diagnostic> place_simultaneous(std::vector<const LoggedEvent*> events);

@@ -47,7 +47,8 @@ class JsonLines {
         if (is_header) return take_meta(object, *meta);
         // The reader of records knows "E", too, and more names for the other fields.
         if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
-        return is_ours_ ? take_event(object) : records_.take(object);
+        const bool has_flag = object.find("found") != nullptr || object.find("exists") != nullptr;
+        return is_ours_ && !has_flag ? take_event(object) : records_.take(object);
     }
 
   private:

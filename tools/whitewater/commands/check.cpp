@@ -20,6 +20,7 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -39,7 +40,7 @@ po::options_description check_options() {
         "(default: autodetect)");
     add("init", text_value("VALUE"),
         "assume this initial value for every key, register, or object (default: none)");
-    add("exact", "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history");
+    add("exact", "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history, and keep stray spaces in CSV");
     add("together", "check all files as one history, for example if each client wrote its own");
     add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
@@ -51,7 +52,7 @@ po::options_description check_options() {
     add("json", "print one line of JSON per file on standard output");
     add("html", text_value("FILE"), "write the timeline as a web page (one history only)");
     add("order", text_value("FILE"),
-        "write the linearization, one operation per line (one history only); if there is none, "
+        "write the linearization, which names each operation by its line (one history only); if there is none, "
         "delete the file so that no stale one is left");
     add_fail_on_option(options);
     return options;
@@ -92,7 +93,8 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
 Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
-        " client op key group value result expected swapped start end outcome error type time id "
+        " client op key group value result expected swapped found before after start end unit outcome "
+        "error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;
     if (!parsed.has("field")) return renamings;
@@ -168,6 +170,8 @@ int check_command(const std::vector<std::string>& words) {
         return report_errors(lacking);
     CheckHistoryOptions options;
     if (const auto problem = read_options(parsed, options)) return report_errors({*problem});
+    options.command = "whitewater check";
+    for (const std::string& word : words) options.command += " " + shell_word(word);
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
     if (!errors.empty()) return report_errors(errors);

@@ -12,7 +12,7 @@ void Omissions::note(const Ignored& ignored, std::string_view file, int line) {
     }
     if (known == nullptr)
         return all_.push_back({added.kind, std::string(added.name), added.doubt, added.why, 1,
-                               std::string(file), line, added.role});
+                               std::string(file), line, added.role, added.readings});
     ++known->count;
     // Events may come in order of time, not of line.
     if (line < known->line && file == known->file) known->line = line;

@@ -26,6 +26,9 @@ struct Ignored {
     // Our own name for a field that the file may call otherwise. --ignore accepts both.
     // REQUIRES: it is a string literal.
     std::string_view role{};
+    // The options of `check` that select its other readings, one reading per line. NAME stands for
+    // `name`. REQUIRES: it lives as long as the log.
+    std::string_view readings{};
 };
 
 // How often a reader has ignored the same thing, and where it did so first.
@@ -38,6 +41,7 @@ struct Omission {
     std::string file;  // the place of the first occurrence, with `line`
     int line = 0;
     std::string_view role{};
+    std::string_view readings{};
 };
 
 // Everything that the readers of one history have ignored.

@@ -19,6 +19,11 @@ std::uint64_t hash_of_field(const Datum& value) {
 
 }  // namespace
 
+std::uint32_t hash_of_value(const Datum& value) {
+    constexpr std::uint64_t largest_prime = 0xFFFF'FFFB;  // of 32 bits
+    return static_cast<std::uint32_t>(hash_of_field(value) % largest_prime) + 1;
+}
+
 bool shows_nothing(const Logged& read) {
     const Datum& result = read.result;
     if (read.f == "txn") return is_same_value(result, read.argument);
@@ -30,8 +35,7 @@ bool shows_nothing(const Logged& read) {
 // is judged after the whole history is read, so nearly every field counts as harmless here.
 Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logged& operation,
                            std::optional<std::int64_t> event_time) {
-    constexpr std::size_t spare_slots = 256;              // so that `values` seldom grows
-    constexpr std::uint64_t largest_prime = 0xFFFF'FFFB;  // of 32 bits
+    constexpr std::size_t spare_slots = 256;  // so that `values` seldom grows
     const Ignored harmless{Ignored::Kind::field, name};
     if (is_blank(value)) return harmless;
     const auto has_name = [name](const Known& candidate) { return candidate.field.name == name; };
@@ -49,7 +53,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
         field.values.resize(operation.number + spare_slots);
     // The operation's first value counts. A hash is never 0, which means that there is no value.
     std::uint32_t& hash = field.values[operation.number];
-    if (hash == 0) hash = static_cast<std::uint32_t>(hash_of_field(value) % largest_prime) + 1;
+    if (hash == 0) hash = hash_of_value(value);
     field.is_boolean = value.kind == Datum::Kind::boolean;
     field.is_of_calls |= !operation.ending;
     if (!operation.ending) return harmless;
@@ -64,7 +68,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     const bool is_false = field.is_boolean && value.integer == 0;
     if (is_false && operation.f == "cas" && !operation.is_mismatch)
         return {harmless.kind, name, Doubt::of_any_verdict,
-                "may mean that the operation had no effect"};
+                "may mean that the operation had no effect", "", "--field swapped=NAME"};
     return harmless;
 }
 

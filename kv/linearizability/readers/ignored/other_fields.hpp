@@ -15,17 +15,8 @@
 
 namespace whitewater::linearizability {
 
-// The content that the words in a field's name suggest. Only programs for earlier releases use it.
-enum class FieldMeaning : std::uint8_t {
-    unknown,
-    remark,    // where, by whom, or how fast an operation ran
-    time,      // when an operation ran
-    error,     // why an operation failed
-    argument,  // an operation's key or condition
-    value,     // the value that an operation writes or reads
-    result
-};
-FieldMeaning meaning_of_field(std::string_view name);
+// Returns the hash under which UnknownField keeps a value. It is never 0.
+std::uint32_t hash_of_value(const Datum& value);
 
 // Returns true if the end of a read or a transaction shows no value.
 bool shows_nothing(const Logged& read);

@@ -27,9 +27,7 @@ std::string ambiguity_text(std::string_view name, std::string_view path,
                            std::string_view other_path) {
     if (path == other_path)
         return fmt::format(
-            "{} occurs here with two values; write it once for each event or operation. If this is "
-            "a list of those, take it out of its object, as with jq .operations",
-            path);
+            "{} occurs here with two values; write it once for each event or operation", path);
     return fmt::format("\"{0}\" may be {1} or {2}; choose one with --field {0}=NAME", name, path,
                        other_path);
 }

@@ -33,6 +33,27 @@ bool is_put(std::string_view f) {
     return f == "put" || f == "write" || f == "w";
 }
 
+// Returns the name of a field that holds a list of records, or "".
+std::string_view list_of_records_in(const Datum& map) {
+    for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
+        const Datum& list = map.items[i + 1];
+        if (list.kind == Datum::Kind::list && !list.items.empty() &&
+            list.items[0].kind == Datum::Kind::map)
+            return map.items[i].text;
+    }
+    return {};
+}
+
+// Converts a time since 1970 to nanoseconds. Its size shows its unit.
+void to_nanoseconds(LoggedEvent& event) {
+    constexpr std::int64_t year_2001 = 1'000'000'000'000'000'000;
+    while (event.time > 0 && event.time < year_2001 / 200)
+        for (int digit = 0; digit < 3; ++digit) {
+            event.time = 10 * event.time + (event.time_rest.empty() ? 0 : event.time_rest[0] - '0');
+            event.time_rest.erase(0, 1);
+        }
+}
+
 }  // namespace
 
 // Finds the operation's name, its client, and its argument among the fields of one JSON object or
@@ -40,6 +61,12 @@ bool is_put(std::string_view f) {
 // end.
 std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     record_.assign(map);
+    if (builder_.calls() == 0 && record_.find({"op", "f", "operation"}, FieldFinder::Reach::home) == nullptr)
+        if (const std::string_view list = list_of_records_in(map); !list.empty())
+            return builder_.wrong(
+                map, fmt::format("this seems to hold a list of operations; take that out of its "
+                                 "object, as with jq .{}",
+                                 list));
     Log& log = builder_.log();
     LoggedEvent event;
     event.line = map.line;
@@ -99,12 +126,14 @@ void RecordReader::take_argument(LoggedEvent& event) {
     }
     event.has_value = value != nullptr;
     if (event.has_value) event.value = *data_of(value);
+    dialect_.has_map_values |= event.value.kind == Datum::Kind::map && value != nullptr &&
+                               event.value_field != "Input" && event.value_field != "input";
     // For Porcupine, a key that holds "" is the same as a missing one.
     if (builder_.log().style == "porcupine-json" && is_put(event.f) && event.has_key &&
         event.has_value && is_blank(event.value))
         event.f = "remove";
     if (event.f != "cas") return;
-    if (const Datum* expected = record_.take({"expected"})) {
+    if (const Datum* expected = record_.take({"expected", "expect"})) {
         const std::array pair = {*data_of(expected), event.value};
         const Datum::Items items =
             builder_.log().store->keep(Datum::Items(pair.data(), pair.size()));
@@ -198,6 +227,8 @@ std::optional<Diagnostic> RecordReader::take_operation(LoggedEvent& call, const 
 std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* outcome =
         record_.take({"outcome", "ok", "status", "success", "type"}, FieldFinder::Reach::home);
+    if (outcome == nullptr && are_maps_envelopes())
+        outcome = record_.take({"output.status", "result.status"});
     if (is_given(outcome)) {
         // No operation can end as `invoke`, so that also stands for an unknown word.
         end.type = type_of(*outcome).value_or(EventType::invoke);
@@ -219,7 +250,8 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
         end.type = type_in_error == EventType::ok ? EventType::ok : EventType::info;
         if (!type_in_error && (is_read_operation(end.f) || is_given(outcome)))
             builder_.ignore({Ignored::Kind::field, name_of_field(error), Doubt::of_any_verdict,
-                             "may be an answer, such as a missing key (--field ok=TEXT)", "error"},
+                             "may be an answer, such as a missing key (--field ok=TEXT)", "error",
+                             builder_.log().store->keep("--field ok=" + text_of(*error))},
                             end.line);
     }
     if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
@@ -227,25 +259,53 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
         builder_.ignore({Ignored::Kind::assumption, "false", Doubt::of_any_verdict,
                          "has the outcome false, which may be a timeout (--field info=false), a "
                          "missing key (ok=false), or a cas that found another value "
-                         "(ok=false,swapped=NAME)"},
+                         "(ok=false,swapped=NAME)", "",
+                         builder_.log().store->keep(fmt::format(
+                             "--field info=false\n--field ok=false\n--field ok=false,swapped={}",
+                             name_of_field(outcome)))},
                         end.line);
     else if (end.type == EventType::info)
         builder_.ignore({Ignored::Kind::assumption, "unknown outcome"}, end.line);
     return std::nullopt;
 }
 
-// Stores in `end` what a successful operation returned: the value of a read, or whether a cas has
-// swapped. A result such as "fail" may really be the outcome, which makes a violation doubtful.
+// Returns true if an object under "result" or "output" holds the parts of a reply, as in
+// {"status":"ok","value":"a"}, and is no value itself.
+bool RecordReader::are_maps_envelopes() const {
+    return builder_.log().style == "porcupine-json" ||
+           (!dialect_.has_map_values && !dialect_.renames("result"));
+}
+
+const Datum* RecordReader::take_returned_value() {
+    const Datum* inner = record_.take({"output.value", "result.value"});
+    const auto* outer = record_.find({"result", "output"});
+    if (outer == nullptr) return inner;
+    const bool is_envelope = outer->value->kind == Datum::Kind::map && are_maps_envelopes();
+    return is_envelope ? inner : record_.take({"result", "output"});
+}
+
+void RecordReader::take_stated_values(LoggedEvent& end) {
+    using Role = StatedValue::Role;
+    const auto* flag = record_.find({"found", "exists", "existed"});
+    if (flag != nullptr && as_flag(*flag->value))
+        end.stated.push_back(
+            {Role::found, *record_.take({"found", "exists", "existed"}), flag->name->text});
+    if (is_read_operation(end.f)) return;
+    // Other names, and also these two, may be those of anything.
+    for (const auto& [name, role] : {std::pair{"before", Role::before}, {"after", Role::after}})
+        if (const Datum* value = dialect_.renames(name) ? record_.take({name}) : nullptr)
+            end.stated.push_back({role, *data_of(value), name_of_field(value)});
+}
+
+// Stores in `end` what a successful operation returned: the value of a read, whether a cas has
+// swapped, and what a write has found. A result such as "fail" may really be the outcome.
 std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     // An end event need not repeat its operation's name. With an empty `f`, it may be of any kind.
     const bool may_be_cas = end.f == "cas" || end.f.empty();
     const Datum* swapped = may_be_cas ? record_.take({"swapped", "r", "output.ok"}) : nullptr;
-    const Datum* result = record_.take({"output.value", "result.value"});
-    // Porcupine's Output is a struct, so {"Unknown":true} is an unknown field, and not a value.
+    take_stated_values(end);
+    const Datum* result = take_returned_value();
     const bool is_porcupine = builder_.log().style == "porcupine-json";
-    if (const auto* result_field = record_.find({"result", "output"});
-        result_field != nullptr && !(is_porcupine && result_field->value->kind == Datum::Kind::map))
-        result = record_.take({"result", "output"});
     if (is_porcupine && is_read_operation(end.f)) end.value = Datum();
     if (end.type != EventType::ok) return std::nullopt;
     const bool may_be_read = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
@@ -263,14 +323,17 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         const bool may_be_outcome =
             as_outcome && (may_be_read ? result->is_word() : as_outcome != EventType::ok);
         if (may_be_outcome)
-            builder_.ignore({Ignored::Kind::field, name_of_field(result), Doubt::of_violation,
-                             "may be the outcome (--field outcome=NAME)", "result"},
+            builder_.ignore({Ignored::Kind::field, name_of_field(result),
+                             may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
+                             "may be the outcome (--field outcome=NAME)", "result",
+                             "--field outcome=NAME"},
                             end.line);
-        else if (!may_be_read)
-            builder_.ignore({Ignored::Kind::field, name_of_field(result)}, end.line);
+        else if (end.f == "cas" && !as_outcome)
+            end.stated.push_back({StatedValue::Role::unclear, *result, name_of_field(result)});
     }
     // A blank result must not replace a value that the record has in another field.
-    if (may_be_read && result != nullptr && (is_given(data_of(result)) || is_blank(end.value))) {
+    if (end.f != "cas" && result != nullptr &&
+        (!may_be_read || is_given(data_of(result)) || is_blank(end.value))) {
         end.value = *data_of(result);
         end.value_field = name_of_field(result);
         end.has_value = true;
@@ -288,6 +351,7 @@ std::optional<Diagnostic> RecordReader::take_time(const Datum* time, LoggedEvent
                                                  "numbers, or all like 2026-03-01T10:00:00.25Z",
                                                  to_text(*time)));
     dialect_.has_dates = is_date;
+    if (!is_date && dialect_.renames("unit")) to_nanoseconds(event);
     // Messages quote the time as written, because a number has no known unit.
     event.time_text = name_in(*time, builder_);
     return std::nullopt;
@@ -299,6 +363,8 @@ std::optional<Diagnostic> RecordReader::add(LoggedEvent& event) {
         return builder_.wrong(event, record_.missing("op"));
     if (event.type == EventType::invoke && is_put(event.f) && !event.has_value)
         return builder_.wrong(event, record_.missing("value"));
+    if (event.type == EventType::invoke && event.f == "cas" && !event.value.is_list_of(2))
+        return builder_.wrong(event, record_.missing("expected"));
     record_.add_unused(event.other_fields);
     return builder_.add(event);
 }

@@ -1,6 +1,7 @@
 // Reads histories whose form we don't define: objects of JSON and rows of CSV, with any names.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string_view>
 #include <vector>
@@ -16,6 +17,12 @@ struct HistoryConventions {
     std::optional<bool> has_dates{};  // false: they are numbers; nullopt: none was read yet
     bool keeps_spaces = false;        // true: those spaces of CSV cells that are no padding count
     bool has_spaces = false;          // true once a CSV cell has had such spaces
+    bool has_map_values = false;      // true once an object of JSON has been written as a value
+
+    bool renames(std::string_view ours) const {
+        return std::any_of(renamings.begin(), renamings.end(),
+                           [ours](const auto& pair) { return pair.first == ours; });
+    }
 };
 
 // Turns each record into one event or, if it has a start, into the two events of an operation.
@@ -41,6 +48,9 @@ class RecordReader {
     std::optional<Diagnostic> take_result(LoggedEvent& end);
     std::optional<Diagnostic> take_time(const Datum* time, LoggedEvent& event);
     void take_argument(LoggedEvent& event);
+    void take_stated_values(LoggedEvent& end);
+    const Datum* take_returned_value();
+    bool are_maps_envelopes() const;
     std::optional<LoggedEvent::Type> type_of(const Datum& word) const;
     std::optional<Diagnostic> add(LoggedEvent& event);
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <string_view>
 
 #include "sim/base/printable.hpp"
@@ -67,6 +68,18 @@ std::string quoted_time(const Log& log, const LoggedTime& time) {
     const std::string text = time.text.empty() ? fmt::to_string(time.value) : printable(time.text);
     const std::string file = log.parts.empty() ? "" : " of " + place.file;
     return fmt::format("{} in line {}{}", text, place.line, file);
+}
+
+linearizability::Omission doubt_about_time(const Log& log, const LoggedTime& time,
+                                           std::string_view name, const std::string& why) {
+    const Place place = log.place_of(time.line);
+    return {.kind = linearizability::Ignored::Kind::assumption,
+            .name = std::string(name),
+            .doubt = linearizability::Doubt::of_any_verdict,
+            .why = log.store->keep(why),
+            .count = 1,
+            .file = place.file,
+            .line = place.line};
 }
 
 // Returns true for a number such as 1.77262E+12. A spreadsheet keeps at most six digits of a number
@@ -135,18 +148,10 @@ void add_rounding(const Log& log, TimeDefects& defects) {
             rounded = time;
     });
     if (rounded && has_exact_time) {
-        const Place place = log.place_of(rounded->line);
-        defects.partial_rounding = {
-            .kind = linearizability::Ignored::Kind::assumption,
-            .name = std::string(rounded_times),
-            .doubt = linearizability::Doubt::of_any_verdict,
-            .why =
-                "has a time that seems rounded, as by a spreadsheet, although others are exact. "
-                "That can change the order, so export the times with all their digits",
-            .count = 1,
-            .file = place.file,
-            .line = place.line};
-        return;
+        return defects.doubts.push_back(doubt_about_time(
+            log, *rounded, rounded_times,
+            "has a time that seems rounded, as by a spreadsheet, although others are exact. That "
+            "can change the order, so export the times with all their digits"));
     }
     const TimeSpread spread = time_spread_of(log);
     // The clock is coarse if most operations seem to take no time.
@@ -189,10 +194,10 @@ std::string zone_of(std::string_view date) {
     return zone;
 }
 
-// Returns a note if two clients whose dates have no zone begin a multiple of half an hour apart,
-// and the first has ended by then. Each may have written its local time. Otherwise, returns "".
+// Adds a doubt if two clients whose dates have no zone begin a multiple of half an hour apart, and
+// the first has ended by then. Each may have written its local time.
 // REQUIRES: the log has an operation, and its times are dates, which count microseconds.
-std::string local_times_note(const Log& log) {
+void add_local_times(const Log& log, TimeDefects& defects) {
     constexpr std::int64_t minute = 60'000'000;
     constexpr std::int64_t half_hour = 30 * minute;         // some zones differ by that
     constexpr std::int64_t widest_offset = 53 * half_hour;  // zones are at most 26 hours apart
@@ -206,52 +211,53 @@ std::string local_times_note(const Log& log) {
         // The clients may really have begun up to a minute apart, in either order.
         const bool is_offset_of_zone = (offset + minute) % half_hour < 2 * minute;
         if (is_new_client && follows_pause && is_offset_of_zone && offset < widest_offset)
-            return fmt::format(
-                "The clients may be in different time zones, because one begins at {}, and another "
-                "at {}. If so, the verdict may be wrong; add the zone to each time.",
-                quoted_time(log, start_time(log, first)),
-                quoted_time(log, start_time(log, operation)));
+            return defects.doubts.push_back(doubt_about_time(
+                log, start_time(log, operation), "zones",
+                fmt::format("may be in another time zone than {}, so add the zone to each time",
+                            quoted_time(log, start_time(log, first)))));
         latest_before = std::max({latest_before, operation.call_time, operation.end_time});
     }
-    return "";
 }
 
-// Returns a note if the dates are in several zones, or else "".
-std::string zones_note(const Log& log) {
+void add_zones(const Log& log, TimeDefects& defects) {
     std::map<std::string, LoggedTime> examples;  // by zone
     for_each_time(log, [&](const LoggedTime& time) {
         if (time.is_date()) examples.try_emplace(zone_of(time.text), time);
     });
-    if (examples.empty()) return "";
+    if (examples.empty()) return;
     // A date without a zone has the key "", which sorts first. So only `first_zone` can be empty.
     const auto& [first_zone, first_time] = *examples.begin();
     const LoggedTime& other_time = examples.rbegin()->second;
-    if (examples.size() == 1) return first_zone.empty() ? local_times_note(log) : "";
-    if (!first_zone.empty())
-        return fmt::format(
+    if (examples.size() == 1) {
+        if (first_zone.empty()) add_local_times(log, defects);
+    } else if (first_zone.empty()) {
+        defects.doubts.push_back(doubt_about_time(
+            log, first_time, "zones",
+            fmt::format("has no zone, unlike {}, and was read as UTC, so add the zone to each time",
+                        quoted_time(log, other_time))));
+    } else {
+        defects.notes.push_back(fmt::format(
             "The times are in several zones, such as {} and {}. They were compared in UTC.",
-            quoted_time(log, first_time), quoted_time(log, other_time));
-    return fmt::format(
-        "Some times have a zone, such as {}, but {} has none, and was read as UTC. If it is a "
-        "local time, the verdict may be wrong; add the zone to each time.",
-        quoted_time(log, other_time), quoted_time(log, first_time));
+            quoted_time(log, first_time), quoted_time(log, other_time)));
+    }
 }
 
-// Returns a note if all times count from 1970, but in several units. Otherwise, returns "". A clock
-// that counts nanoseconds from the start of a test passes through those sizes, too, but it also has
-// times between them.
-std::string units_note(const Log& log) {
+// Adds a doubt if all times count from 1970, but in several units. A clock that counts nanoseconds
+// from the start of a test passes through those sizes, too, but it also has times between them.
+void add_units(const Log& log, TimeDefects& defects) {
     std::map<std::string_view, LoggedTime> examples;  // by unit
     for_each_time(log, [&](const LoggedTime& time) {
         examples.try_emplace(unit_since_1970(time.value), time);
     });
-    if (examples.size() < 2 || examples.contains("")) return "";
+    if (examples.size() < 2 || examples.contains("")) return;
     const auto& [first_unit, first_time] = *examples.begin();
     const auto& [other_unit, other_time] = *examples.rbegin();
-    return fmt::format(
-        "The times seem to have mixed units: {} is in {}, but {} is in {}. If so, the verdict may "
-        "be wrong; write all times in one unit.",
-        quoted_time(log, first_time), first_unit, quoted_time(log, other_time), other_unit);
+    defects.doubts.push_back(
+        doubt_about_time(log, other_time, "units",
+                         fmt::format("seems to count {}, but {} counts {}", other_unit,
+                                     quoted_time(log, first_time), first_unit)));
+    if (log.format == linearizability::Format::json_lines)
+        defects.doubts.back().readings = "--field unit=mixed";
 }
 
 }  // namespace
@@ -263,8 +269,8 @@ TimeDefects time_defects_of(const Log& log, const std::vector<std::string>& igno
     const bool is_sorted = log.order == linearizability::EventOrder::times;
     const bool is_excused = std::find(ignore.begin(), ignore.end(), rounded_times) != ignore.end();
     if (is_sorted && !is_excused) add_rounding(log, defects);
-    for (const std::string& note : {units_note(log), zones_note(log)})
-        if (!note.empty()) defects.notes.push_back(note);
+    add_units(log, defects);
+    add_zones(log, defects);
     return defects;
 }
 

@@ -1,7 +1,6 @@
 // Finds signs that the times of a history were rounded, or come from clocks that differ.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,8 +12,8 @@ struct TimeDefects {
     // If the times say nothing about the order of the operations, a sentence that says why. Any
     // answers would then pass.
     std::string why_orderless;
-    // The first rounded time, if others are exact. Either verdict may then be wrong.
-    std::optional<linearizability::Omission> partial_rounding;
+    // Rounded times among exact ones, and mixed units or zones. Either verdict may then be wrong.
+    std::vector<linearizability::Omission> doubts;
     std::vector<std::string> notes;  // sentences that change no verdict
 };
 

@@ -18,7 +18,9 @@
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
 #include "tools/whitewater/recordings/histories/spellings.hpp"
 #include "tools/whitewater/recordings/histories/timeline_html.hpp"
-#include "tools/whitewater/recordings/histories/trimmed_spaces.hpp"
+#include "tools/whitewater/recordings/histories/guesses.hpp"
+#include "tools/whitewater/recordings/histories/long_values.hpp"
+#include "tools/whitewater/recordings/histories/replies.hpp"
 #include "tools/whitewater/recordings/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/destination.hpp"
@@ -44,9 +46,18 @@ bool has_ending(const Log& log, linearizability::Ending ending) {
                        [ending](const auto& logged) { return logged.ending == ending; });
 }
 
-std::string ids_of(const Log& log, const std::vector<std::size_t>& indices) {
+// Names each operation by its line, and says what it is, because a line may have several.
+std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& indices) {
     std::string lines;
-    for (const std::size_t index : indices) lines += printable(log.operations[index].id) + '\n';
+    for (const std::size_t index : indices) {
+        const linearizability::Logged& operation = log.operations[index];
+        const Place place = log.place_of(operation.call_line);
+        lines += printable(fmt::format("line {}{}: c{} {}{}{}", place.line,
+                                       log.parts.empty() ? "" : " of " + place.file,
+                                       operation.process, operation.f,
+                                       operation.key.empty() ? "" : " ", operation.key)) +
+                 '\n';
+    }
     return lines;
 }
 
@@ -56,7 +67,7 @@ struct HistoryResult {
     LogVerdict judged;
     std::vector<linearizability::Omission> doubts;
     TimeDefects times;
-    std::string spaces_note{};
+    std::vector<std::string> commands{};  // each settles one of the doubts
 
     // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
@@ -71,13 +82,12 @@ struct HistoryResult {
         return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
     }
 
-    // Returns the sentences about the times and about trimmed spaces. A violation stands even if
+    // Returns the sentences about the times. A violation stands even if
     // the times give no order.
     std::vector<std::string> notes() const {
         std::vector<std::string> sentences = times.notes;
         if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
             sentences.insert(sentences.begin(), times.why_orderless);
-        if (!spaces_note.empty()) sentences.push_back(spaces_note);
         return sentences;
     }
 };
@@ -130,6 +140,8 @@ void print_headline(const HistoryResult& result) {
             "counted through.\n");
     for (const linearizability::Omission& doubt : result.doubts)
         print_out("  {}\n", doubt_text(log, doubt));
+    if (!result.commands.empty()) print_out("  To settle that, run one of these:\n");
+    for (const std::string& command : result.commands) print_out("    {}\n", command);
     for (const std::string& note : result.notes())
         print_lines(fmt::format("  {}\n", wrapped(printable(note), columns(), 2)));
 }
@@ -156,6 +168,8 @@ void print_violation(const Log& log, const LogVerdict& verdict) {
     print_process_names(log, verdict);
     if (!verdict.edges.empty()) print_out("\n");
     for (const std::string& edge : verdict.edges) print_out("  {}\n", edge);
+    for (const std::string& difference : hidden_differences(log, verdict.core))
+        print_out("  {}\n", difference);
     if (verdict.settled > 0)
         print_out("\n  The conflict also needs {}; --json lists them.\n",
                   counted(verdict.settled, "earlier answer"));
@@ -185,6 +199,7 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
     line["sorted_by_time"] = log.order == linearizability::EventOrder::times;
     line["judged_apart"] = options.is_one_of_several;
     line["ignored"] = ignored_json(log, result.doubts);
+    if (!result.commands.empty()) line["commands"] = result.commands;
     if (!result.notes().empty()) line["notes"] = result.notes();
     if (verdict.judgement == linearizability::Judgement::not_linearizable) {
         line["sentence"] = verdict.timeline.sentence;
@@ -219,7 +234,7 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
 void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
     namespace fs = std::filesystem;
     if (verdict.judgement == linearizability::Judgement::ok) {
-        write_file(file, ids_of(log, verdict.order));
+        write_file(file, lines_of_operations(log, verdict.order));
         return;
     }
     std::error_code error;
@@ -232,34 +247,25 @@ void write_order(const std::string& file, const Log& log, const LogVerdict& verd
               has_old_file ? "deleted" : "not written");
 }
 
-// Judges `exact`, in which 7 and "7" differ. Unless that gives the same verdict, `log` gets its
-// doubt about the spelling. Returns false if the search was undecided.
-bool try_exact_spelling(const Log& exact, const LogVerdict& verdict,
-                        const CheckHistoryOptions& options, Log& log) {
-    const auto exact_verdict =
-        judge_log(exact, options.model, options.budget, TimelineOf::violations);
-    if (!exact_verdict || exact_verdict.value().judgement != verdict.judgement)
-        log.omissions = exact.omissions;
-    return !exact_verdict ||
-           exact_verdict.value().judgement != linearizability::Judgement::undecided;
-}
-
-// Finds the input that could make the verdict in `result` wrong: what the reader ignored, rounded
-// times, values with two spellings, unknown fields, and trimmed spaces. `log` is the history of
-// `result`, and `exact` is its copy in which the spellings still differ, if it has any.
+// Finds the input that could make the verdict in `result` wrong. `log` is the history of `result`,
+// and `exact` is its copy in which the spellings still differ, if it has any.
 void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOptions& options,
                 HistoryResult& result) {
+    std::vector<linearizability::Omission> found = judge_replies(log, options, result.judged);
     const LogVerdict& verdict = result.judged;
-    const bool is_exact_undecided = exact && !try_exact_spelling(*exact, verdict, options, log);
-    if (const auto& rounding = result.times.partial_rounding)
-        log.omissions.note({rounding->kind, rounding->name, rounding->doubt, rounding->why},
-                           rounding->file, rounding->line);
+    // Looking for more may repeat the search, and could only lead to undecided again.
+    if (verdict.judgement == linearizability::Judgement::undecided) return;
+    try_other_readings(log, exact, verdict, options);
+    found.insert(found.end(), result.times.doubts.begin(), result.times.doubts.end());
+    for (const linearizability::Omission& doubt : found)
+        log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "",
+                            doubt.readings},
+                           doubt.file, doubt.line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
-    for (linearizability::Omission& doubt : result.doubts)
-        if (is_exact_undecided && doubt.name == "spelling")
-            doubt.why = "may decide the verdict, and --budget was too small to try --exact";
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
-    if (log.with_spaces) result.spaces_note = trimmed_spaces_note(log, verdict, options);
+    for (const linearizability::Omission& doubt : result.doubts)
+        for (std::string& command : commands_to_settle(doubt, options))
+            result.commands.push_back(std::move(command));
 }
 
 }  // namespace
@@ -275,6 +281,7 @@ bool is_history(std::string_view text) {
 // options ask for. If something that the reader ignored could change the verdict, the result is
 // undecided.
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
+    if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
     // value means none.
@@ -296,9 +303,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     }
     HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
     const LogVerdict& verdict = result.judged;
-    // Looking for doubts may repeat the search, and could only lead to undecided again.
-    if (verdict.judgement != linearizability::Judgement::undecided)
-        add_doubts(log, exact, options, result);
+    add_doubts(log, exact, options, result);
     // Warn only if the lines should have been in order. That can't be expected of several files, of
     // an etcd report, or of lines that each hold both a call and its end.
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&

@@ -18,7 +18,8 @@ struct CheckHistoryOptions {
     std::optional<std::string> initial;  // the value that everything holds at first
     std::chrono::milliseconds budget = std::chrono::seconds(10);
     std::vector<std::string> ignore;  // names of omissions that don't matter
-    bool is_exact = false;            // 7, "7", and 7.0 are different values
+    bool is_exact = false;            // 7, "7", 7.0, and "7 " are different values
+    std::string command;              // as the user has typed it
     bool json = false;
     bool is_one_of_several = false;
     std::string html_file;   // empty: don't write one

@@ -58,6 +58,9 @@ Result<LogVerdict> judge_log(const linearizability::Log& log, const std::string&
 // Returns a violation that reads of lists show without a search, or nullopt.
 std::optional<LogVerdict> judge_lists(const linearizability::Log& log);
 
+// Draws a bar for each operation, and marks those of the core.
+void draw_core(const linearizability::Log& log, LogVerdict& verdict);
+
 // Each function returns an error if the log has an operation that the model doesn't know.
 Result<LogVerdict> judge_mutex(const linearizability::Log& log, const JudgeOptions& options);
 Result<LogVerdict> judge_queue(const linearizability::Log& log, const JudgeOptions& options);

@@ -176,4 +176,9 @@ Result<LogVerdict> judge_registers(const Log& log, const JudgeOptions& options) 
     return judge_model<MultiRegister, registers_cause>(log, options);
 }
 
+void draw_core(const Log& log, LogVerdict& verdict) {
+    verdict.timeline.bars = bars_of(log);
+    mark_core(verdict);
+}
+
 }  // namespace whitewater::tools

@@ -159,13 +159,13 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
         if (second_spellings.contains(meaning)) value = first_spellings.at(meaning);
         return second_spellings.contains(meaning);
     });
-    // Only the copy gets this doubt. try_exact_spelling() moves it to `log` if the verdicts differ.
+    // Only the copy gets this doubt. try_other_readings() moves it to `log` if the verdicts differ.
     const auto& [meaning, example] = *second_spellings.begin();
     const Place place = log.place_of(example.line);
     const std::string_view why = log.store->keep(
         fmt::format("decides the verdict: if {} and {} are different, add --exact",
                     spelling_of(first_spellings.at(meaning)), spelling_of(example)));
-    exact.omissions.note({Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why},
+    exact.omissions.note({Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
                          place.file, place.line);
     return exact;
 }

@@ -92,16 +92,44 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
     return worst;
 }
 
-// Returns what an unknown field may mean if that could change the verdict, or else "". The field's
-// values decide, not its name. It may be the real time, the result of reads that seem empty, a flag
-// on a violating operation, or a part of the key. To test the last, this checks the history again,
-// with the operations of each value apart.
-std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
-                                     const LogVerdict& verdict, std::chrono::milliseconds budget) {
+// Returns true if the field may say what writes have found or left: it is a flag that differs among
+// them, or no read has it, and it is a flag or one of the written values.
+bool may_describe_writes(const Log& log, const UnknownField& field) {
+    std::set<std::uint32_t> written;
+    std::set<std::uint32_t> of_writes;
+    bool has_read = false;
+    for (const Logged& operation : log.operations) {
+        const std::uint32_t value = field.values[operation.number];
+        const bool is_read = is_read_operation(operation.f);
+        if (is_read && value != 0 && !field.is_boolean) return false;
+        has_read |= is_read && value != 0;
+        if (is_read || operation.f == "txn") continue;
+        if (operation.ending == Ending::ok && value != 0) of_writes.insert(value);
+        written.insert(hash_of_value(operation.argument));
+        for (const Datum& item : operation.argument.items) written.insert(hash_of_value(item));
+    }
+    if (field.is_boolean) return of_writes.size() > (has_read ? 1 : 0);
+    return std::any_of(of_writes.begin(), of_writes.end(),
+                       [&written](std::uint32_t value) { return written.contains(value); });
+}
+
+// What an unknown field may mean, and the options that say so.
+struct PossibleMeaning {
+    std::string_view why{};  // empty if it can't change the verdict
+    std::string_view readings{};
+};
+
+// Returns what an unknown field may mean if that could change the verdict. The field's values
+// decide, not its name. It may be the real time, the result of reads that seem empty, a flag on a
+// violating operation, the reply to a write, or a part of the key. To test the last, this checks the
+// history again, with the operations of each value apart.
+PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
+                                    const LogVerdict& verdict, std::chrono::milliseconds budget) {
+    constexpr std::string_view as_flag = "--field found=NAME\n--field outcome=NAME";
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     if (field.may_be_time)
-        return "may be the time (--field time=NAME), and then the lines are not in the order of "
-               "the events";
+        return {"may be the time (--field time=NAME), and then the lines are not in the order of "
+               "the events", "--field time=NAME"};
     const auto shows_value = [](const Logged& operation) {
         return (is_read_operation(operation.f) || operation.f == "txn") &&
                operation.ending == Ending::ok && !shows_nothing(operation);
@@ -112,18 +140,23 @@ std::string_view possible_meaning_of(const UnknownField& field, const Log& log,
     // a violation, or let a history pass in which no read shows any value.
     if (is_only_in_empty_reads && !field.is_boolean && comes_with_answers &&
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
-        return "may be what the operation read (--field result=NAME)";
+        return {"may be what the operation read (--field result=NAME)", "--field result=NAME"};
     if (fails && marks_violating_operation(log, field, verdict))
-        return "may change what the operation means";
+        return {"may change what the operation means", as_flag};
+    if (!fails && comes_with_answers && log.format == Format::json_lines &&
+        may_describe_writes(log, field))
+        return {"may say what a write has found or left",
+                field.is_boolean ? as_flag : "--field before=NAME\n--field after=NAME"};
     // A part of the key must be known at the call. Splitting costs another search, so a history
     // that passes is split only if the field looks like the name of a table.
     if (!field.is_of_calls || !(fails || is_seldom_switched(log, field))) return {};
     const auto when_split = judgement_when_split(log, field, verdict.model, budget);
     if (when_split == verdict.judgement) return {};
     if (when_split == linearizability::Judgement::undecided)
-        return "may be a part of the key, and --budget was too small to try that";
-    return log.format == Format::json_lines ? "may be a part of the key (--field group=NAME)"
-                                            : "may be a part of the key";
+        return {"may be a part of the key, and --budget was too small to try that",
+                "--field group=NAME"};
+    if (log.format != Format::json_lines) return {"may be a part of the key"};
+    return {"may be a part of the key (--field group=NAME)", "--field group=NAME"};
 }
 
 }  // namespace
@@ -136,7 +169,9 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             if (omission.kind != Ignored::Kind::field || omission.name != field.name ||
                 omission.doubt != Doubt::none || is_named_in(options.ignore, omission))
                 continue;
-            omission.why = possible_meaning_of(field, log, verdict, options.budget);
+            const PossibleMeaning meaning = possible_meaning_of(field, log, verdict, options.budget);
+            omission.why = meaning.why;
+            omission.readings = log.format == Format::json_lines ? meaning.readings : "";
             if (!omission.why.empty()) doubts.push_back(omission);
         }
     return doubts;

@@ -43,6 +43,7 @@ class LibraryLineReader {
     void note_fields();
     std::string_view group_of_line() const;
     void note_possible_new_run();
+    void note_first_voters(std::string_view list);
 
     ServerLogFile& file_;
     std::string_view line_;

@@ -3,7 +3,10 @@
 
 #include <algorithm>
 #include <cctype>
+#include <algorithm>
 #include <charconv>
+#include <iterator>
+#include <sstream>
 
 #include "kv/linearizability/readers/characters.hpp"
 #include "kv/linearizability/readers/records/times.hpp"
@@ -168,6 +171,7 @@ bool LibraryLineReader::take(LogText line) {
         file_.add_gap();  // the line doesn't say which server starts
         // A configuration at index 0 means that the server starts without a log.
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
+        if (value_of_key(line_, "index") == "1") note_first_voters(word_after(line_, "[{", "]"));
     }
     const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
     const std::string message = as_etcd_message(line_);
@@ -203,6 +207,7 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
         servers_[{event.server, event.group}].term_decreases = 0;
+        if (contains(message, "term: 0,")) note_first_voters(word_after(message, "peers: [", "]"));
         return file_.add_gap(std::string(id));
     }
     const LogText role = etcd_role(message);
@@ -390,6 +395,22 @@ void LibraryLineReader::note_possible_new_run() {
         file_.this_line("several-runs",
                         "a server that seems to begin again, so these may be several "
                         "runs, or several groups (--field group=NAME)"));
+}
+
+// Servers that begin with different voters are different clusters, and each may have its own leader
+// of term 1. A server that joins later begins with none.
+void LibraryLineReader::note_first_voters(LogText list) {
+    std::string text(list);
+    std::replace_if(text.begin(), text.end(), [](char c) { return contains(",{}", {&c, 1}); }, ' ');
+    std::istringstream words(text);
+    const std::set<std::string> voters{std::istream_iterator<std::string>(words), {}};
+    if (voters.empty()) return;
+    const std::uint32_t group = file_.group_named(std::string(group_of_line()));
+    if (file_.logs.first_voters.try_emplace(group, voters).first->second == voters) return;
+    const IgnoredInLogs doubt = file_.this_line(
+        "several-runs", "a server that begins with other voters, so these may be several clusters");
+    file_.doubt(doubt);
+    file_.note_false_alarm_risk(doubt);
 }
 
 // Ends a file. Notes if its times mostly fell, because its lines are then probably in reverse

@@ -119,6 +119,7 @@ struct ServerLogs {
     std::map<ServerInGroup, FlaggedVote> votes;  // each server's latest vote
     std::map<ServerInGroup, std::vector<std::pair<raft::Term, raft::Term>>> term_ranges_of_files;
     std::optional<IgnoredInLogs> first_line_without_group;
+    std::map<std::uint32_t, std::set<std::string>> first_voters;  // by group
     std::string cluster;  // the first cluster-id that etcd has logged
     bool has_start = false;
     bool has_leader = false;

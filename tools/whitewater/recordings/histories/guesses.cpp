@@ -1,5 +1,5 @@
-// Compares the two readings of a table, and chooses the cell that best explains their verdicts.
-#include "tools/whitewater/recordings/histories/trimmed_spaces.hpp"
+// Judges a history again with its spellings or spaces kept, and compares the verdicts.
+#include "tools/whitewater/recordings/histories/guesses.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,10 @@
 #include <vector>
 
 #include "kv/linearizability/models/logged_words.hpp"
+#include "sim/base/lines.hpp"
+#include "tools/whitewater/recordings/histories/replies.hpp"
 #include "tools/whitewater/recordings/histories/spellings.hpp"
+#include "tools/whitewater/support/words.hpp"
 
 namespace whitewater::tools {
 
@@ -65,34 +68,56 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
     });
 }
 
-const char* outcome_with_spaces(linearizability::Judgement judgement) {
-    if (judgement == linearizability::Judgement::undecided)
-        return "the verdict may differ, and --budget was too small to try that";
-    return judgement == linearizability::Judgement::ok ? "the history is linearizable"
-                                                       : "the history is not linearizable";
+// Returns the verdict of another reading if it differs from `verdict`.
+std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& verdict,
+                                        const CheckHistoryOptions& options) {
+    Result<LogVerdict> other =
+        judge_log(reading, options.model, options.budget, TimelineOf::violations);
+    if (!other) return LogVerdict{};
+    judge_replies(reading, options, other.value());
+    if (other.value().judgement == verdict.judgement) return std::nullopt;
+    return other.value();
+}
+
+void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
+    const std::vector<TrimmedCell> cells = trimmed_cells(log);
+    if (cells.empty()) return;
+    Log with_spaces = *log.with_spaces;
+    with_spaces.initial = log.initial;
+    unify_value_spellings(with_spaces, options);
+    const std::optional<LogVerdict> other = other_verdict(with_spaces, verdict, options);
+    if (!other) return;
+    const std::vector<std::size_t>& core = verdict.core.empty() ? other->core : verdict.core;
+    const TrimmedCell& cell =
+        core.empty() ? cells.front() : cell_nearest_to(log.operations[core.front()], cells);
+    const Place place = log.place_of(cell.with_spaces.line);
+    const std::string_view why = log.store->keep(fmt::format(
+        "has {}, whose spaces may belong to the key or the value", short_text(cell.with_spaces)));
+    log.omissions.note(
+        {Ignored::Kind::assumption, "spaces", Doubt::of_any_verdict, why, "", "--exact"},
+        place.file, place.line);
 }
 
 }  // namespace
 
-std::string trimmed_spaces_note(const Log& log, const LogVerdict& verdict,
-                                const CheckHistoryOptions& options) {
-    const std::vector<TrimmedCell> cells = trimmed_cells(log);
-    if (cells.empty()) return "";
-    Log with_spaces = *log.with_spaces;
-    with_spaces.initial = log.initial;
-    unify_value_spellings(with_spaces, options);
-    const Result<LogVerdict> other =
-        judge_log(with_spaces, options.model, options.budget, TimelineOf::violations);
-    if (!other || other.value().judgement == verdict.judgement) return "";
-    const std::vector<std::size_t>& core = verdict.core.empty() ? other.value().core : verdict.core;
-    const TrimmedCell& cell =
-        core.empty() ? cells.front() : cell_nearest_to(log.operations[core.front()], cells);
-    const Place place = log.place_of(cell.with_spaces.line);
-    return fmt::format(
-        "Spaces were trimmed from cells such as {} in line {}{}. If they are a part of the keys or "
-        "values, {}. Put such cells in quotes, or remove the spaces.",
-        short_text(cell.with_spaces), place.line, log.parts.empty() ? "" : " of " + place.file,
-        outcome_with_spaces(other.value().judgement));
+void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
+                        const CheckHistoryOptions& options) {
+    if (exact && other_verdict(*exact, verdict, options)) log.omissions = exact->omissions;
+    if (log.with_spaces) try_spaces(log, verdict, options);
+}
+
+std::vector<std::string> commands_to_settle(const Omission& doubt,
+                                            const CheckHistoryOptions& options) {
+    std::vector<std::string> commands;
+    for (const std::string_view line : lines_of(doubt.readings)) {
+        const std::size_t space = std::min(line.find(' '), line.size());
+        std::string value(line.substr(std::min(space + 1, line.size())));
+        if (value.ends_with("=NAME")) value.replace(value.rfind('=') + 1, value.size(), doubt.name);
+        commands.push_back(fmt::format("{} {}{}", options.command, line.substr(0, space),
+                                       value.empty() ? "" : " " + shell_word(value)));
+    }
+    commands.push_back(fmt::format("{} --ignore {}", options.command, shell_word(doubt.name)));
+    return commands;
 }
 
 }  // namespace whitewater::tools

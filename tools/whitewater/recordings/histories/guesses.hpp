@@ -1,0 +1,26 @@
+// Finds the guesses on which the verdict of a history depends.
+//
+// A reader has to guess whether 7 equals "7", whether a space belongs to a value, or what a field
+// means. A guess decides nothing: if another reading would change the verdict, the result is
+// undecided, and the user chooses.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tools/whitewater/recordings/histories/history.hpp"
+#include "tools/whitewater/recordings/histories/judge_log.hpp"
+
+namespace whitewater::tools {
+
+// Judges the other readings of the log, and adds a doubt to its omissions for each that has another
+// verdict. `exact` is the log with its spellings kept apart, if it has any.
+void try_other_readings(linearizability::Log& log, const std::optional<linearizability::Log>& exact,
+                        const LogVerdict& verdict, const CheckHistoryOptions& options);
+
+// Returns a command for each reading of the doubt. The last one ignores it.
+std::vector<std::string> commands_to_settle(const linearizability::Omission& doubt,
+                                            const CheckHistoryOptions& options);
+
+}  // namespace whitewater::tools
