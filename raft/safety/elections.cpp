@@ -215,8 +215,9 @@ void Checkers::vote_once_per_term(const ObservedServer& s, CastVote vote) {
     const bool is_given = conflicts(s.vote_sent);
     if (!is_given && !conflicts(s.vote)) return;
     const NodeId first = is_given ? s.vote_sent.candidate : s.vote.candidate;
-    const Facts facts{{FindingFact::vote_was_unused, !is_given && !may_have_sent_vote(s, vote.term)},
-                      {FindingFact::vote_is_for_winner, is_for_winner(vote)}};
+    const Facts facts{
+        {FindingFact::vote_was_unused, !is_given && !may_have_sent_vote(s, vote.term)},
+        {FindingFact::vote_is_for_winner, is_for_winner(vote)}};
     report_with(Check::vote_once_per_term, facts, [&] {
         return details(
                    {"two_votes", {s.self, first, vote.candidate}},

@@ -26,17 +26,19 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
     if (vacuous != runs.exemptions.end() && vacuous->second.runs == runs.runs)
         return failure("vacuous: no case has tested what it was meant to: " +
                        printable(vacuous->second.example.reason));
-    std::vector<scenarios::Finding> lacks = judge_vacuity(runs, testing::run_options().known).findings;
+    std::vector<scenarios::Finding> lacks =
+        judge_vacuity(runs, testing::run_options().known).findings;
     if (const auto few = judge_share_of_passes(runs); few && is_search) lacks.push_back(*few);
     if (!lacks.empty())
         return failure(fmt::format("vacuous: {}: {}\n", lacks[0].id, lacks[0].sentence));
     for (const auto& [description, goal] : shared.goals)
         if (!goal.is_reached)
-            return {Objection::Kind::failure,
-                    fmt::format(
-                        "sometimes \"{}\" was true in none of {} cases\n  reproduce it with\n    {}",
-                        printable(description), runs.runs, command),
-                    goal.caller.file, goal.caller.line};
+            return {
+                Objection::Kind::failure,
+                fmt::format(
+                    "sometimes \"{}\" was true in none of {} cases\n  reproduce it with\n    {}",
+                    printable(description), runs.runs, command),
+                goal.caller.file, goal.caller.line};
     return {};
 }
 

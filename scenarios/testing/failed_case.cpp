@@ -78,8 +78,9 @@ std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     const Finding& finding = failed.result.findings.front();
     std::string text;
     if (finding.id == scenarios::failed_property)
-        text = fmt::format("{} {} of simulated time:\n{}", testing::assertion_opening,
-                           to_text(finding.at), indented(printable_lines(failed.objection.message)));
+        text =
+            fmt::format("{} {} of simulated time:\n{}", testing::assertion_opening,
+                        to_text(finding.at), indented(printable_lines(failed.objection.message)));
     if (!end.values.empty())
         text += "The generated values were:\n" +
                 indented(printable_lines(scenarios::cut_to(end.values, most_bytes_of_values)));
@@ -179,8 +180,9 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
     const bool needs_body = is_live && !shrunk;
     const testing::FailedTest saved{
         shared.name, judged,
-        needs_body ? case_command
-                   : testing::command_of_test(test.rapidcheck_params, choice_of_folder(shared.name)),
+        needs_body
+            ? case_command
+            : testing::command_of_test(test.rapidcheck_params, choice_of_folder(shared.name)),
         (needs_body ? opening_of(failed, end) : "") + log_in(end)};
     if (!shrunk)
         shrunk = {.scenario = scenario, .finding = result.findings.front(), .is_verbatim = true};

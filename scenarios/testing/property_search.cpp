@@ -70,7 +70,8 @@ class PropertySearch::State {
         if (!mistakes.empty())
             result_ = shared_.about_test(Objection::Kind::mistake, mistakes);
         else if (!(result_ = result_without_cases()))
-            if (Objection obstacle = cases_->prepare(shared_); obstacle.kind != Objection::Kind::none)
+            if (Objection obstacle = cases_->prepare(shared_);
+                obstacle.kind != Objection::Kind::none)
                 result_ = std::move(obstacle);
     }
 
@@ -129,8 +130,9 @@ class PropertySearch::State {
         }
         if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
         if (test_.wanted_case.starts_with(test + "#")) return Objection{};
-        return shared_.about_test(Objection::Kind::skip,
-                                  "no case has run, because the one to reproduce is another test's");
+        return shared_.about_test(
+            Objection::Kind::skip,
+            "no case has run, because the one to reproduce is another test's");
     }
 
     Objection replay(const scenarios::FailureFolder& folder) {

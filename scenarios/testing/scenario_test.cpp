@@ -145,8 +145,9 @@ std::vector<ScenarioTest> tests_of(const std::string& source, test::Caller calle
     for (std::uint64_t first = 1; first <= usual_seeds; first += seeds_per_test) {
         const std::string name =
             fmt::format("{}_seeds_{}_to_{}", stem, first, first + seeds_per_test - 1);
-        tests.push_back(
-            {"Scenarios", name, [=] { return test_part(source, first, {caller, name}); }});
+        tests.push_back({"Scenarios", name, [=] {
+                             return test_part(source, first, {caller, name});
+                         }});
     }
     return tests;
 }

@@ -40,7 +40,9 @@ po::options_description check_options() {
         "(default: autodetect)");
     add("init", text_value("VALUE"),
         "assume this initial value for every key, register, or object (default: none)");
-    add("exact", "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history, and keep stray spaces in CSV");
+    add("exact",
+        "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history, and keep stray "
+        "spaces in CSV");
     add("together", "check all files as one history, for example if each client wrote its own");
     add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "
@@ -52,7 +54,8 @@ po::options_description check_options() {
     add("json", "print one line of JSON per file on standard output");
     add("html", text_value("FILE"), "write the timeline as a web page (one history only)");
     add("order", text_value("FILE"),
-        "write the linearization, which names each operation by its line (one history only); if there is none, "
+        "write the linearization, which names each operation by its line (one history only); if "
+        "there is none, "
         "delete the file so that no stale one is left");
     add_fail_on_option(options);
     return options;
@@ -93,7 +96,8 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
 Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
-        " client op key group value result expected swapped found before after start end unit outcome "
+        " client op key group value result expected swapped found before after start end unit "
+        "outcome "
         "error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;

@@ -67,8 +67,12 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     // A cas that ends `ok` with a field such as "applied": false may not have swapped.
     const bool is_false = field.is_boolean && value.integer == 0;
     if (is_false && operation.f == "cas" && !operation.is_mismatch)
-        return {harmless.kind, name, Doubt::of_any_verdict,
-                "may mean that the operation had no effect", "", "--field swapped=NAME"};
+        return {harmless.kind,
+                name,
+                Doubt::of_any_verdict,
+                "may mean that the operation had no effect",
+                "",
+                "--field swapped=NAME"};
     return harmless;
 }
 

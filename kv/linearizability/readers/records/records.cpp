@@ -61,7 +61,8 @@ void to_nanoseconds(LoggedEvent& event) {
 // end.
 std::optional<Diagnostic> RecordReader::take(const Datum& map) {
     record_.assign(map);
-    if (builder_.calls() == 0 && record_.find({"op", "f", "operation"}, FieldFinder::Reach::home) == nullptr)
+    if (builder_.calls() == 0 &&
+        record_.find({"op", "f", "operation"}, FieldFinder::Reach::home) == nullptr)
         if (const std::string_view list = list_of_records_in(map); !list.empty())
             return builder_.wrong(
                 map, fmt::format("this seems to hold a list of operations; take that out of its "
@@ -259,7 +260,8 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
         builder_.ignore({Ignored::Kind::assumption, "false", Doubt::of_any_verdict,
                          "has the outcome false, which may be a timeout (--field info=false), a "
                          "missing key (ok=false), or a cas that found another value "
-                         "(ok=false,swapped=NAME)", "",
+                         "(ok=false,swapped=NAME)",
+                         "",
                          builder_.log().store->keep(fmt::format(
                              "--field info=false\n--field ok=false\n--field ok=false,swapped={}",
                              name_of_field(outcome)))},
@@ -323,11 +325,11 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         const bool may_be_outcome =
             as_outcome && (may_be_read ? result->is_word() : as_outcome != EventType::ok);
         if (may_be_outcome)
-            builder_.ignore({Ignored::Kind::field, name_of_field(result),
-                             may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
-                             "may be the outcome (--field outcome=NAME)", "result",
-                             "--field outcome=NAME"},
-                            end.line);
+            builder_.ignore(
+                {Ignored::Kind::field, name_of_field(result),
+                 may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
+                 "may be the outcome (--field outcome=NAME)", "result", "--field outcome=NAME"},
+                end.line);
         else if (end.f == "cas" && !as_outcome)
             end.stated.push_back({StatedValue::Role::unclear, *result, name_of_field(result)});
     }

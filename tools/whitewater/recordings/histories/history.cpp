@@ -13,14 +13,14 @@
 #include "scenarios/verdict/verdict.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/recordings/histories/clocks.hpp"
+#include "tools/whitewater/recordings/histories/guesses.hpp"
 #include "tools/whitewater/recordings/histories/initial_value.hpp"
 #include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/recordings/histories/long_values.hpp"
 #include "tools/whitewater/recordings/histories/reading_report.hpp"
+#include "tools/whitewater/recordings/histories/replies.hpp"
 #include "tools/whitewater/recordings/histories/spellings.hpp"
 #include "tools/whitewater/recordings/histories/timeline_html.hpp"
-#include "tools/whitewater/recordings/histories/guesses.hpp"
-#include "tools/whitewater/recordings/histories/long_values.hpp"
-#include "tools/whitewater/recordings/histories/replies.hpp"
 #include "tools/whitewater/recordings/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/destination.hpp"
@@ -52,11 +52,11 @@ std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& 
     for (const std::size_t index : indices) {
         const linearizability::Logged& operation = log.operations[index];
         const Place place = log.place_of(operation.call_line);
-        lines += printable(fmt::format("line {}{}: c{} {}{}{}", place.line,
-                                       log.parts.empty() ? "" : " of " + place.file,
-                                       operation.process, operation.f,
-                                       operation.key.empty() ? "" : " ", operation.key)) +
-                 '\n';
+        lines +=
+            printable(fmt::format("line {}{}: c{} {}{}{}", place.line,
+                                  log.parts.empty() ? "" : " of " + place.file, operation.process,
+                                  operation.f, operation.key.empty() ? "" : " ", operation.key)) +
+            '\n';
     }
     return lines;
 }
@@ -258,8 +258,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
     try_other_readings(log, exact, verdict, options);
     found.insert(found.end(), result.times.doubts.begin(), result.times.doubts.end());
     for (const linearizability::Omission& doubt : found)
-        log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "",
-                            doubt.readings},
+        log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "", doubt.readings},
                            doubt.file, doubt.line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);

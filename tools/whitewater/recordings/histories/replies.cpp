@@ -46,7 +46,8 @@ struct StoreWithReplies {
     }
 
     static bool fits_before(const State& state, const Call& call, const Answer& answer) {
-        const bool reads = call.kind == Kind::get || answer.response.outcome == Outcome::failed_seeing;
+        const bool reads =
+            call.kind == Kind::get || answer.response.outcome == Outcome::failed_seeing;
         return (!reads || answer.response.value == ValueView(state)) &&
                (!answer.found || answer.found == state.has_value()) &&
                (!answer.before || answer.before == state.value_or(""));
@@ -66,7 +67,9 @@ class ReplyJudge {
   public:
     ReplyJudge(const Log& log, const CheckHistoryOptions& options, History history,
                const LogVerdict& without_replies)
-        : log_(log), ignore_(options.ignore), history_(std::move(history)),
+        : log_(log),
+          ignore_(options.ignore),
+          history_(std::move(history)),
           deadline_(options.budget) {
         std::vector<std::size_t> position(log.operations.size(), SIZE_MAX);
         for (std::size_t i = 0; i < position.size(); ++i) {
@@ -121,10 +124,9 @@ class ReplyJudge {
         std::vector<std::string> replies;
         for (const std::size_t index : core)
             for (const StatedValue& reply : replies_of(index))
-                replies.push_back(fmt::format("{} had '{}': {} in line {}",
-                                              describe(history_.operations()[index]), reply.field,
-                                              short_text(reply.value),
-                                              log_.place_of(reply.value.line).line));
+                replies.push_back(fmt::format(
+                    "{} had '{}': {} in line {}", describe(history_.operations()[index]),
+                    reply.field, short_text(reply.value), log_.place_of(reply.value.line).line));
         return fmt::format("No order of the operations explains that the reply to {}",
                            fmt::join(replies, ", and that to "));
     }

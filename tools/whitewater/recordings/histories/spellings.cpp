@@ -165,8 +165,9 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
     const std::string_view why = log.store->keep(
         fmt::format("decides the verdict: if {} and {} are different, add --exact",
                     spelling_of(first_spellings.at(meaning)), spelling_of(example)));
-    exact.omissions.note({Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
-                         place.file, place.line);
+    exact.omissions.note(
+        {Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},
+        place.file, place.line);
     return exact;
 }
 

@@ -121,15 +121,17 @@ struct PossibleMeaning {
 
 // Returns what an unknown field may mean if that could change the verdict. The field's values
 // decide, not its name. It may be the real time, the result of reads that seem empty, a flag on a
-// violating operation, the reply to a write, or a part of the key. To test the last, this checks the
-// history again, with the operations of each value apart.
+// violating operation, the reply to a write, or a part of the key. To test the last, this checks
+// the history again, with the operations of each value apart.
 PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
                                     const LogVerdict& verdict, std::chrono::milliseconds budget) {
     constexpr std::string_view as_flag = "--field found=NAME\n--field outcome=NAME";
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     if (field.may_be_time)
-        return {"may be the time (--field time=NAME), and then the lines are not in the order of "
-               "the events", "--field time=NAME"};
+        return {
+            "may be the time (--field time=NAME), and then the lines are not in the order of "
+            "the events",
+            "--field time=NAME"};
     const auto shows_value = [](const Logged& operation) {
         return (is_read_operation(operation.f) || operation.f == "txn") &&
                operation.ending == Ending::ok && !shows_nothing(operation);
@@ -169,7 +171,8 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             if (omission.kind != Ignored::Kind::field || omission.name != field.name ||
                 omission.doubt != Doubt::none || is_named_in(options.ignore, omission))
                 continue;
-            const PossibleMeaning meaning = possible_meaning_of(field, log, verdict, options.budget);
+            const PossibleMeaning meaning =
+                possible_meaning_of(field, log, verdict, options.budget);
             omission.why = meaning.why;
             omission.readings = log.format == Format::json_lines ? meaning.readings : "";
             if (!omission.why.empty()) doubts.push_back(omission);

@@ -51,7 +51,7 @@ inline void record_reason(const std::string& reason) {
     ::testing::Test::RecordProperty("whitewater", reason);
 }
 
-inline const GoogleTestCalls& uses_googletest = googletest() = {current_test, intercept, report,
-                                                                record_reason};
+inline const GoogleTestCalls& uses_googletest =
+    googletest() = {current_test, intercept, report, record_reason};
 
 }  // namespace whitewater::test::detail

@@ -220,9 +220,10 @@ class BaseOpener {
         if (!has_project) {
             // In an empty folder, the borrowed files may be the whole Raft.
             if (!shares_a_source(folder_, files.below, plan))
-                return mistake(fmt::format("{} {} has none of this project's sources; name an "
-                                           "earlier version of the project{}",
-                                           use_.noun, name_, use_.way_out));
+                return mistake(
+                    fmt::format("{} {} has none of this project's sources; name an "
+                                "earlier version of the project{}",
+                                use_.noun, name_, use_.way_out));
             print_err("{} has no {}, so it uses the one from the change\n", use_.noun,
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <algorithm>
 #include <charconv>
 #include <iterator>
 #include <sstream>
@@ -401,7 +400,12 @@ void LibraryLineReader::note_possible_new_run() {
 // of term 1. A server that joins later begins with none.
 void LibraryLineReader::note_first_voters(LogText list) {
     std::string text(list);
-    std::replace_if(text.begin(), text.end(), [](char c) { return contains(",{}", {&c, 1}); }, ' ');
+    std::replace_if(
+        text.begin(), text.end(),
+        [](char c) {
+            return contains(",{}", {&c, 1});
+        },
+        ' ');
     std::istringstream words(text);
     const std::set<std::string> voters{std::istream_iterator<std::string>(words), {}};
     if (voters.empty()) return;
