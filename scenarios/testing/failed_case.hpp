@@ -23,7 +23,7 @@ struct FailedCase {
 // REQUIRES: no other run is going on.
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs);
 
-// What the report of a failure needs to know about its test.
+// Describes a test for the report of its failure.
 struct ReportedTest {
     const RunningTest& test;
     const CaseSource& cases;

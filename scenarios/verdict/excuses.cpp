@@ -14,9 +14,9 @@ namespace whitewater::scenarios {
 
 namespace {
 
-using enum Excuse::Ground;
+using enum ExcuseRow::Ground;
 
-constexpr Excuse excuse_table[] = {
+constexpr ExcuseRow excuse_table[] = {
     // -- What the user has accepted ---------------------------------------------------------------
 
     {.ids = "known.* consequence.*",
@@ -150,7 +150,7 @@ constexpr Excuse excuse_table[] = {
      .when = "a run breaks a rule in a way that can do no harm (raft/judge/table.cpp)",
      .then = "it gets advice or a warning, and passes",
      .test_of_broken_raft = "CommitHabits.AMatchIndexMayBeWrongUnlessItCanLeadToAWrongCommit",
-     .test_of_correct_raft = "Verdicts.AReadMayMissAWriteThatOnlyAnotherServerHasApplied"},
+     .test_of_correct_raft = "Run.WarnsOfAnUnobservedViolationAndFailsIfStrict"},
 
     {.ids = "",
      .ground = evidence,
@@ -200,7 +200,7 @@ constexpr Excuse excuse_table[] = {
 
     {.ids = "void.lost_disks recovery.lost_majority",
      .ground = evidence,
-     .when = "so many servers have lost their disks that the rest aren't a majority",
+     .when = "the servers that still have their disks aren't a majority",
      .then = "durability and recovery aren't checked, and are reported as void",
      .test_of_broken_raft = "Verdicts.LostDisksExcuseNoViolation",
      .test_of_correct_raft = "Exemptions.NameLostDisks"},
@@ -302,11 +302,11 @@ constexpr Excuse excuse_table[] = {
 
 }  // namespace
 
-std::span<const Excuse> excuses() {
+std::span<const ExcuseRow> excuses() {
     return excuse_table;
 }
 
-std::vector<std::string_view> Excuse::patterns() const {
+std::vector<std::string_view> ExcuseRow::patterns() const {
     std::vector<std::string_view> words;
     for (std::size_t start = 0; start < ids.size(); start += words.back().size() + 1)
         words.push_back(ids.substr(start, ids.find(' ', start) - start));
@@ -314,7 +314,7 @@ std::vector<std::string_view> Excuse::patterns() const {
 }
 
 bool is_listed_excuse(std::string_view id) {
-    for (const Excuse& excuse : excuses())
+    for (const ExcuseRow& excuse : excuses())
         for (const std::string_view pattern : excuse.patterns()) {
             const std::string_view stem = pattern.substr(0, pattern.find('*'));
             if (pattern.ends_with('*') ? id.starts_with(stem) : id == pattern) return true;

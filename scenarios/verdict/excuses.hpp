@@ -9,7 +9,7 @@
 
 namespace whitewater::scenarios {
 
-struct Excuse {
+struct ExcuseRow {
     enum class Ground : std::uint8_t { evidence, consent, neither };
 
     // The IDs of the exemptions under which a result lists it, separated by spaces. A final '*'
@@ -26,7 +26,7 @@ struct Excuse {
     std::vector<std::string_view> patterns() const;  // splits `ids`
 };
 
-std::span<const Excuse> excuses();
+std::span<const ExcuseRow> excuses();
 
 // Returns true if the table has a row for the exemption with this ID.
 bool is_listed_excuse(std::string_view id);

@@ -7,8 +7,7 @@
 
 namespace whitewater::scenarios {
 
-// What became of a command's output.
-enum class Output : std::uint8_t {
+enum class OutputFate : std::uint8_t {
     complete,
     lost,       // a file or a stream couldn't be written
     abandoned,  // the reader of a pipe has gone, which has stopped the command as Ctrl-C does
@@ -19,10 +18,11 @@ constexpr int output_failed = 74;
 
 // `code` is that of the command's worst verdict (WorstFinding). A failure keeps it, whatever became
 // of the output, and a lost output is never a finding about the Raft.
-constexpr int exit_code_of_command(int code, Output output) {
-    const bool was_stopped = output == Output::abandoned && code == exit_code(Verdict::interrupted);
+constexpr int exit_code_of_command(int code, OutputFate output) {
+    const bool was_stopped =
+        output == OutputFate::abandoned && code == exit_code(Verdict::interrupted);
     const bool has_failed = code != exit_code(Verdict::passed) && !was_stopped;
-    return has_failed || output == Output::complete ? code : output_failed;
+    return has_failed || output == OutputFate::complete ? code : output_failed;
 }
 
 }  // namespace whitewater::scenarios

@@ -77,7 +77,7 @@ struct Logged {
     Datum::Kind key_kind = Datum::Kind::text;  // `name` if it is a number or a keyword
 };
 
-// What a reply says about the state of its key, apart from the value of a read.
+// A reply's statement about the state of its key, apart from the value of a read.
 struct StatedValue {
     enum class Role : std::uint8_t {
         found,    // whether the key existed before the operation

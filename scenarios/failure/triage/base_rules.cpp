@@ -58,7 +58,6 @@
 
 #include "raft/safety/findings.hpp"
 #include "scenarios/failure/triage/failure_classifier.hpp"
-#include "scenarios/verdict/rare_failures.hpp"
 
 namespace whitewater::scenarios {
 
@@ -204,10 +203,11 @@ bool FailureClassifier::has_unattributed() const {
                        [](const auto& keyed) { return stays_unattributed(keyed.second.suspect); });
 }
 
-std::string FailureClassifier::objection_to_unattributed(bool has_known) const {
+std::string FailureClassifier::objection_to_unattributed(SignsOfOldBugs signs) const {
     if (!has_unattributed()) return {};
     const ChangedRunCount& passed = base_->effects.passed_runs();
-    SignsOfOldBugs signs{has_known, passed.repeated, passed.altered};
+    signs.repeated = passed.repeated;
+    signs.altered = passed.altered;
     for (const auto& [key, compared] : compared_) {
         const Suspect& suspect = compared.suspect;
         signs.has_old_failure |= suspect.attribution == Attribution::old;

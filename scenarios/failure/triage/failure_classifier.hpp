@@ -42,6 +42,7 @@
 #include "scenarios/failure/triage/known_causes.hpp"
 #include "scenarios/failure/triage/variants.hpp"
 #include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/verdict/rare_failures.hpp"
 
 namespace whitewater::scenarios {
 
@@ -126,8 +127,8 @@ class FailureClassifier {
         return compared.suspect.attribution == Attribution::unattributed && !compared.bugs;
     }
     // Returns why the failures that stay unattributed can't pass, to follow the word "because", or
-    // an empty string. `has_known` says whether the test has met a known failure.
-    std::string objection_to_unattributed(bool has_known) const;
+    // an empty string. It adds the results of the comparisons to `signs`.
+    std::string objection_to_unattributed(SignsOfOldBugs signs) const;
     bool has_unattributed() const;
     // REQUIRES, for these two: there is a base, or a failure was compared with the release.
     const ChangeEffects& effects() const { return base_->effects; }

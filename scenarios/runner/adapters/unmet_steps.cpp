@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// What a step demands, as far as that decides which unmet step can explain its failure.
+// A step's demand decides which unmet step can explain its failure.
 enum class StepDemand : std::uint8_t {
     effect,    // only that it can be carried out: its selector matches, or its fault hits something
     members,   // who is a member
@@ -142,23 +142,34 @@ void UnmetSteps::explain(Finding& finding) const {
                       [&](const Step& later) { return later.at.line > finding.where.line; });
 
     const StepDemand demand = demand_of(finding, step);
-    const auto note = [&](raft::FindingFact fact, bool can_explain) {
-        if (can_explain) return finding.facts.add(fact);
-        if (const raft::JudgeRow* row = raft::row_for("", fact, cluster.settings().traits))
-            finding.sentence += fmt::format("; note that {}", row->reason);
+    struct Circumstance {
+        raft::FindingFact fact;
+        bool has_occurred;
+        bool can_explain;
     };
     const Administrator& administrator = steps.administrator();
-    if (!administrator.refused_servers().is_empty())
-        note(request_refused,
-             demand != progress || (step != nullptr && is_stalled_by_refusal(*step, *this)));
-    if (selects_unnamed_kind(begun, cluster)) note(kinds_unknown, demand != progress);
-    if (!has_seen_stall && relies_on_lacking(Feature::threads, begun, fitted.lacking()))
-        note(never_stalled, demand != progress && demand != members);
-    if (administrator.has_outvoted_transfer())
-        note(transfer_outvoted, demand == effect || demand == roles);
-    // `converged` compares the members, and `all` selects them.
-    if (!cluster.safety().findings().has({raft::Evidence::members}))
-        note(members_unknown, demand == effect || demand == members || awaits_convergence(step));
+    const bool was_refused = !administrator.refused_servers().is_empty();
+    const Circumstance circumstances[] = {
+        {request_refused, was_refused,
+         demand != progress ||
+             (was_refused && step != nullptr && is_stalled_by_refusal(*step, *this))},
+        {kinds_unknown, selects_unnamed_kind(begun, cluster), demand != progress},
+        {never_stalled,
+         !has_seen_stall && relies_on_lacking(Feature::threads, begun, fitted.lacking()),
+         demand != progress && demand != members},
+        {transfer_outvoted, administrator.has_outvoted_transfer(),
+         demand == effect || demand == roles},
+        // `converged` compares the members, and `all` selects them.
+        {members_unknown, !cluster.safety().findings().has({raft::Evidence::members}),
+         demand == effect || demand == members || awaits_convergence(step)},
+    };
+    for (const auto& [fact, has_occurred, can_explain] : circumstances) {
+        if (!has_occurred) continue;
+        if (can_explain)
+            finding.facts.add(fact);
+        else if (const raft::JudgeRow* row = raft::row_for("", fact, cluster.settings().traits))
+            finding.sentence += fmt::format("; note that {}", row->reason);
+    }
 }
 
 }  // namespace whitewater::scenarios

@@ -209,16 +209,6 @@ TEST(Verdicts, AMemberThatLeavesExcusesNoOther) {
     EXPECT_EQ(result.findings.at(0).servers.at(0), node(5));
 }
 
-// n2 applies the write first, but n1 acknowledges it only after the read.
-TEST(Verdicts, AReadMayMissAWriteThatOnlyAnotherServerHasApplied) {
-    const RunResult result = play(
-        "nodes 3\nclients 2\nraft reads local\nelect n1\nc1 put x 1 -> ok\n"
-        "apply n1 slow by 200ms\nc1 put x 2 via n1\nawait store of n2 holds x = 2 within 150ms\n"
-        "c2 get x via n1 -> 1\n");
-    EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_NE(result.warnings.at(0).find("no client noticed"), std::string::npos);
-}
-
 TEST(Verdicts, LostDisksExcuseNoViolation) {
     Scenario scenario = in_library("bug_demos/ack_before_fsync");
     scenario.steps.push_back(scenario_of("wipe all\n").steps.at(0));

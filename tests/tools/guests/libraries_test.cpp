@@ -41,13 +41,17 @@ class NamedLibrary : public ::testing::Test {
         fs::remove_all(root);
         fs::create_directories(adapter);
         ::setenv("XDG_CACHE_HOME", (root + "/cache").c_str(), 1);
+        ::setenv("WHITEWATER_TRUST_FOLDERS", "1", 1);
         write("library.json",
               R"({"format": 1, "library": "mine", "version": "1.0.0", "builder": "builder"})");
         write("command", python_program(idle_raft));
         write("builder", builder);
         fs::permissions(adapter + "/builder", fs::perms::owner_all);
     }
-    ~NamedLibrary() override { ::unsetenv("XDG_CACHE_HOME"); }
+    ~NamedLibrary() override {
+        ::unsetenv("XDG_CACHE_HOME");
+        ::unsetenv("WHITEWATER_TRUST_FOLDERS");
+    }
 
     void write(const std::string& name, const std::string& text) const {
         write_bytes(adapter + "/" + name, as_bytes(text));

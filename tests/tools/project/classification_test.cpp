@@ -21,7 +21,7 @@ constexpr FakeEnd stale_read{"linearizability.stale_read", Verdict::not_lineariz
 
 // Our limits
 constexpr FakeEnd event_limit{.events_per_second = FakeRaft::own_limit / 2};
-constexpr FakeEnd storm{"storm.ended_run", Verdict::vacuous, 300};
+constexpr FakeEnd storm{"storm.ended_run", Verdict::undecided, 300};
 constexpr FakeEnd message_limit{"flood.messages", Verdict::undecided, 2};
 constexpr FakeEnd instant_limit{"time.stands_still", Verdict::undecided, 2};
 constexpr FakeEnd checker_limit{"linearizability.undecided", Verdict::undecided, 10};
@@ -66,10 +66,12 @@ TEST(Classification, EachKindOfFailureBelongsToTheVersionsThatHaveIt) {
         {"quiet stall", quiet_stall},
         {"noisy stall", noisy_stall},
         {"stale read", stale_read},
-        {"event limit", event_limit},
+        {"storm", storm},
         {"message limit", message_limit},
         {"instant limit", instant_limit},
-        {"checker limit", checker_limit},
+        // These limits say nothing about the Raft, so it is no evidence if the base reaches them.
+        {"event limit", event_limit, "new"},
+        {"checker limit", checker_limit, "new"},
         // A run without a result can't be compared, so nothing excuses it.
         {"memory limit", memory_limit, "new", "new", "nothing", "no verdict", "no verdict"},
     };

@@ -173,8 +173,8 @@ void add_common_name_entries(Glossary& entries) {
     }
 }
 
-std::string importance_of(scenarios::Excuse::Ground ground) {
-    using enum scenarios::Excuse::Ground;
+std::string importance_of(scenarios::ExcuseRow::Ground ground) {
+    using enum scenarios::ExcuseRow::Ground;
     const std::string less = "This isn't a failure, but the run proves less than usual. ";
     if (ground == neither) return less + "No evidence shows that the change is correct.";
     return less + (ground == evidence ? "The runs themselves justify that."
@@ -191,7 +191,7 @@ void add_verdicts_and_exemptions(Glossary& entries) {
             {cells[1], "the verdict with exit code " + codes[0], cells[2], "", remedy});
     }
     const std::string usual = "Usually nothing. --verbose counts these runs and names the first.";
-    for (const scenarios::Excuse& excuse : scenarios::excuses())
+    for (const scenarios::ExcuseRow& excuse : scenarios::excuses())
         for (const std::string_view id : excuse.patterns())
             entries.push_back({std::string(id), "an exemption",
                                fmt::format("If {}, then {}.", excuse.when, excuse.then),

@@ -101,9 +101,10 @@ std::optional<scenarios::Finding> ChangeSummary::objection_to_inconclusive() con
     const bool has_known = std::any_of(exemptions.begin(), exemptions.end(), [](const auto& keyed) {
         return starts_with_any(keyed.first, {"known.", "kept."});
     });
-    const std::string reason = plan_.fails_unattributed
-                                   ? "--fail-unattributed is set"
-                                   : classifier_.objection_to_unattributed(has_known);
+    const std::string reason =
+        plan_.fails_unattributed
+            ? "--fail-unattributed is set"
+            : classifier_.objection_to_unattributed({.has_old_failure = has_known});
     if (reason.empty()) return std::nullopt;
     return scenarios::make_finding(
         scenarios::Verdict::undecided, "campaign.unattributed",

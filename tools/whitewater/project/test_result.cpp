@@ -53,6 +53,7 @@ void list_by_status(const TestPlan& plan, Pipeline& pipeline, const std::vector<
     for (const ListedFailure& entry : listed_sightings(listed_bugs, pipeline.summary()))
         entries.push_back(entry);
     for (const ListedFailure& entry : change.list_excused()) entries.push_back(entry);
+    if (!causes.empty()) return;  // the test fails already
     if (const auto objection = change.objection_to_inconclusive())
         pipeline.summary().add_problem(*objection);
 }

@@ -241,9 +241,9 @@ test('it never replaces the index.html of somebody else', () => {
   mkdirSync(pathOf('site'));
   writeFileSync(pathOf('site/index.html'), 'mine');
   const { status, stderr } = run('explore', 'good', '--seeds', '1', '--out', 'site');
-  assert.deepEqual([status, readFileSync(pathOf('site/index.html'), 'utf8')], [0, 'mine']);
-  assert.match(stderr, /another file is in site\/index.html/);
+  assert.deepEqual([status, readFileSync(pathOf('site/index.html'), 'utf8')], [2, 'mine']);
+  assert.match(stderr, /site\/index.html/);
   renameSync(pathOf('site/index.html'), pathOf('site/mine.html'));
-  run('explore', '--resume', 'site');
+  run('explore', 'good', '--seeds', '1', '--out', 'site');
   assert.ok(existsSync(pathOf('site/index.html')));
 });

@@ -283,7 +283,7 @@ class Replay {
 
     void cannot_tell(std::string why) {
         objection_ =
-            scenarios::make_finding(Verdict::undecided, "replay.undecided", std::move(why));
+            scenarios::make_finding(Verdict::undecided, "campaign.cannot_tell", std::move(why));
     }
 
     // Prints the result of the chosen run, says if it is another failure than the saved one, and

@@ -107,10 +107,10 @@ class ReplyJudge {
             added.returned = operation.return_position;
             if (operation.response.outcome == Outcome::unknown) continue;
             added.answer = answer_of(index, roles);
-            if (!added.answer) return {.judgement = Judgement::not_linearizable};
+            if (!added.answer)
+                return {.judgement = Judgement::not_linearizable, .order = {}, .core = {}};
         }
-        ModelVerdict verdict{.judgement = Judgement::ok};
-        verdict.order = first_order_;
+        ModelVerdict verdict{.judgement = Judgement::ok, .order = first_order_, .core = {}};
         if (verify_model_order<StoreWithReplies>(operations, first_order_, history_.initial()))
             verdict = until(deadline_.verdict, [&](const SearchBudget& search) {
                 return check_model<StoreWithReplies>(operations, search, history_.initial());

@@ -113,7 +113,7 @@ bool may_describe_writes(const Log& log, const UnknownField& field) {
                        [&written](std::uint32_t value) { return written.contains(value); });
 }
 
-// What an unknown field may mean, and the options that say so.
+// A possible meaning of an unknown field, and the options that declare it.
 struct PossibleMeaning {
     std::string_view why{};  // empty if it can't change the verdict
     std::string_view readings{};

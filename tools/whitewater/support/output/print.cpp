@@ -118,11 +118,11 @@ void prepare_output() {
 }
 
 int final_exit_code(int code) {
-    using scenarios::Output;
+    using scenarios::OutputFate;
     flush_output();
-    Output output = Output::complete;
-    if (losses.out != 0 || losses.err != 0 || losses.file) output = Output::lost;
-    if (losses.has_stopped_command) output = Output::abandoned;
+    OutputFate output = OutputFate::complete;
+    if (losses.out != 0 || losses.err != 0 || losses.file) output = OutputFate::lost;
+    if (losses.has_stopped_command) output = OutputFate::abandoned;
     code = exit_code_of_command(code, output);
     const bool has_only_lost_output = code == scenarios::output_failed;
     // If the reader has gone, as in `whitewater run ... | head`, it has seen enough of a failure.

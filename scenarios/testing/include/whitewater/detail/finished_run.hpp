@@ -1,4 +1,4 @@
-// What the property of a holds_for_* function sees of a run.
+// A run, as the property of a holds_for_* function sees it.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// What the macros of scenarios/testing/googletest.hpp call. This is no public interface.
+// The functions behind the macros of scenarios/testing/googletest.hpp. This is no public interface.
 #pragma once
 
 #include <functional>
