@@ -124,7 +124,8 @@ class PropertySearch::State {
         const std::string& test = searches_.test.name;
         if (const auto folder = testing::folder_to_replay()) {
             const std::string name = folder->filename();
-            if (name == "failure_of_" + shared_.name) return replay(*folder);
+            if (name == "failure_of_" + shared_.name)
+                return replay(scenarios::FailureFolder(*folder));
             const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
             if (name == first || name.starts_with(first + ".")) return Objection{};
         }

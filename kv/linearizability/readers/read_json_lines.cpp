@@ -24,7 +24,9 @@ class JsonLines {
           is_ours_(dialect.renamings.empty()) {}
 
     Problem take(std::string_view line, int number, std::string_view text) {
-        if (is_ours_ && read_plain_event(line, number, store_, event_)) return add(event_);
+        if (is_ours_ && read_plain_event(line, number, store_, event_) &&
+            !has_flag(event_.other_fields))
+            return add(event_);
         DataParser parser(line, Syntax::json, store_, number);
         Datum object;
         const bool is_there = parser.next(object);
@@ -47,11 +49,19 @@ class JsonLines {
         if (is_header) return take_meta(object, *meta);
         // The reader of records knows "E", too, and more names for the other fields.
         if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
-        const bool has_flag = object.find("found") != nullptr || object.find("exists") != nullptr;
-        return is_ours_ && !has_flag ? take_event(object) : records_.take(object);
+        return is_ours_ && !has_flag(object.items) ? take_event(object) : records_.take(object);
     }
 
   private:
+    // Returns true if the fields, as names and values in turn, say whether the key exists. Only the
+    // reader of records knows such a flag.
+    static bool has_flag(std::span<const Datum> fields) {
+        for (std::size_t i = 0; i < fields.size(); i += 2)
+            if (is_same_word(fields[i].text, "found") || is_same_word(fields[i].text, "exists"))
+                return true;
+        return false;
+    }
+
     // Reads the header. If several files have one, they must agree.
     Problem take_meta(const Datum& object, const Datum& meta) {
         if (has_event_) return builder_.wrong(meta, "the header should be the first line");

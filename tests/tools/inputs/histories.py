@@ -28,7 +28,8 @@ class Operations(CheckTest):
                             (NOT_LINEARIZABLE, "2026-02-28 16:00:00,3-0800"),
                             (REFUSED, "2026-02-30T00:00:00Z"), (REFUSED, "01/03/2026 00:00:01"),
                             (REFUSED, "30")]:
-            self.expect(code, json_lines(put, GET | {"start": start, "end": "2026-03-02 00:00:00"}))
+            self.expect(code, json_lines(put, GET | {"start": start, "end": "2026-03-02 00:00:00"}),
+                        "--ignore zones")
 
     def test_every_digit_of_a_time_counts(self) -> None:
         for form in ["2026-03-01T10:00:00.000000{}Z", "2026-03-01T10:00:00.0000000000000{}+01:00",
@@ -98,7 +99,7 @@ class Operations(CheckTest):
         self.expect(PASSED, json.dumps([put, clear, get]), codes)
         self.expect(NOT_LINEARIZABLE, json.dumps([put, clear, get | {"Output": "a"}]), codes)
         self.expect(PASSED, json.dumps([put, get | {"Return": 2**63 - 1}]), codes)
-        self.expect(PASSED, json.dumps([put | {"Output": "old"}]), codes, says="'Output'")
+        self.expect(UNDECIDED, json.dumps([put | {"Output": "old"}]), codes, says="'Output'")
 
     def test_a_list_must_be_the_whole_file(self) -> None:
         self.expect(REFUSED, json.dumps({"operations": [PUT, GET]}), says="jq .operations")
@@ -264,7 +265,7 @@ class NamesOfFields(CheckTest):
             self.expect(UNDECIDED, text, options, f"(first: '{theirs}' in line 2)")
             for name in ours, theirs:
                 self.expect(PASSED, text, f"{options} --ignore {name}")
-        self.expect(PASSED, json_lines(PUT | {"output": "old"}), says="'output' in line 1")
+        self.expect(UNDECIDED, json_lines(PUT | {"output": "old"}), says="'output' in line 1")
 
 
 class LetterCase(CheckTest):

@@ -45,9 +45,16 @@ class Replies(CheckTest):
                                     ({"op": "delete"}, True, False), ({"op": "delete"}, "a", "z")]:
             self.expect(PASSED, in_turn(PUT, write | {"result": right}))
             text = in_turn(PUT, write | {"result": wrong})
-            self.expect(UNDECIDED, text, says="--field before=result")
-            self.expect(NOT_LINEARIZABLE, text, "--field before=result")
+            reading = f"--field {'found' if wrong is False else 'before'}=result"
+            self.expect(UNDECIDED, text, says=reading)
+            self.expect(NOT_LINEARIZABLE, text, reading)
             self.expect(PASSED, text, "--ignore result")
+
+    def test_a_column_may_not_apply_to_one_kind_of_operation(self) -> None:
+        text = "op,key,value,prev,start,end\nput,x,a,,1,2\nput,x,b,a,3,4\ndelete,x,,,5,6\n"
+        self.expect(UNDECIDED, text, "--field before=prev", says="line 4 has a blank 'prev'")
+        self.expect(PASSED, text, "--field before=prev --ignore blanks")
+        self.expect(NOT_LINEARIZABLE, text, "--field before=prev --exact")
 
     def test_an_error_names_the_right_remedy(self) -> None:
         cas = {"op": "cas", "value": "b"}

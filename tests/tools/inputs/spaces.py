@@ -1,13 +1,12 @@
 #!/usr/bin/python3 -B
-"""A table gets a note if, and only if, the spaces that were trimmed could change its verdict."""
+"""A table is undecided if, and only if, the spaces that were trimmed could change its verdict."""
 import json
 import unittest
 from collections.abc import Iterator
 
-from checking import NOT_LINEARIZABLE, PASSED, CheckTest
+from checking import NOT_LINEARIZABLE, PASSED, UNDECIDED, CheckTest
 
 HEADER = "client,op,key,value,expected,start,end"
-NOTE = "Spaces were trimmed"
 
 
 def table(*operations: str) -> str:
@@ -38,9 +37,6 @@ def layouts(text: str) -> Iterator[str]:
 
 
 class Spaces(CheckTest):
-    def expect_no_note(self, code: int, text: str) -> None:
-        self.assertNotIn(NOTE, self.expect(code, text), text)
-
     def test_spaces_may_hide_a_violation(self) -> None:
         for place, text in [('"a " in line 2', table("put,x,a ", "get,x,a")),
                             ('" a" in line 3', table("put,x,a", "get,x, a")),
@@ -49,53 +45,58 @@ class Spaces(CheckTest):
                             ('" " in line 2', table("get,x, ")),
                             ('"a " in line 3', table("put,x,a", "cas,x,b,a ")),
                             ('"a " in line 2', table("put,x,a ", "cas,x,bb,a"))]:
-            self.expect(PASSED, text, says=f"such as {place}. If they are a part of the keys or "
-                                           "values, the history is not linearizable.")
+            cell, line = place.split(" in ")
+            self.expect(UNDECIDED, text, says=f"{line} has {cell}")
+            self.expect(PASSED, text, "--ignore spaces")
+            self.expect(NOT_LINEARIZABLE, text, "--exact")
 
     def test_spaces_may_cause_a_violation(self) -> None:
         for text in (table("put,x ,a", "get,x,"), table('put,x,"a "', "get,x,a "),
                      table("append,x,a ", "append,x,b", "get,x,a b")):
-            self.expect(NOT_LINEARIZABLE, text, says="values, the history is linearizable.")
+            self.expect(UNDECIDED, text, says="--exact")
+            self.expect(NOT_LINEARIZABLE, text, "--ignore spaces")
+            self.expect(PASSED, text, "--exact")
 
     def test_padding_hides_no_other_space(self) -> None:
         text = table("put,x,a", "get,x,a#")
         for separator in ", ", " | ", "\t":
-            self.expect(PASSED, text.replace(",", separator).replace("#", " "), says='"a " in line')
+            self.expect(UNDECIDED, text.replace(",", separator).replace("#", " "), says='has "a "')
         aligned = "op ,key,value,start,end\nput,x  ,a    ,1    ,2\nget,x  , a   ,3    ,4\n"
-        self.expect(PASSED, aligned, says='" a" in line 3')
+        self.expect(UNDECIDED, aligned, says='line 3 has " a"')
 
     def test_a_value_may_be_in_any_column(self) -> None:
-        self.expect(PASSED, "op,key,start,end,value\r\nput,x,1,2,a \r\nget,x,3,4,a\r\n", says=NOTE)
+        self.expect(UNDECIDED, "op,key,start,end,value\r\nput,x,1,2,a \r\nget,x,3,4,a\r\n")
         text = "op,key,value,got,start,end\nput,x,a,,1,2\nget,x,,a ,3 ,4\n"
-        self.expect(PASSED, text, "--field result=got", NOTE)
+        self.expect(UNDECIDED, text, "--field result=got", "--ignore spaces")
         events = "client,type,op,key,value\n1,invoke,get,x,\n1,ok,get,x,a \n"
-        self.expect(PASSED, events, "--init a", '"a " in line 3')
+        self.expect(UNDECIDED, events, "--init a", 'line 3 has "a "')
 
-    def test_the_note_names_the_cell_that_matters(self) -> None:
+    def test_the_message_names_the_cell_that_matters(self) -> None:
         text = table("put,y,b ", "get,y,b ", "put,x,c ", "put,x,a ", "get,x,a")
-        self.expect(PASSED, text, says='"a " in line 5')
-        first, second = table("put,x,a"), table("put,y,b", "get,x,a ")
-        self.assertRegex(self.expect(PASSED, [first, second], "--together"), r"line 3 of \S*1.log")
+        self.expect(UNDECIDED, text, says='line 5 has "a "')
+        output = self.expect(UNDECIDED, [table("put,x,a"), table("put,y,b", "get,x,a ")], "--together")
+        self.assertRegex(output, r"line 3 of \S*1.log")
 
-    def test_json_has_the_note(self) -> None:
-        result = json.loads(self.expect(PASSED, table("put,x,\x1b ", "get,x,\x1b"), "--json"))
-        self.assertRegex(result["notes"][0], r"^Spaces were trimmed [ -~]* in line 2\.")
+    def test_json_has_both_commands(self) -> None:
+        result = json.loads(self.expect(UNDECIDED, table("put,x,\x1b ", "get,x,\x1b"), "--json"))
+        self.assertEqual([command.split()[-1] for command in result["commands"]],
+                         ["--exact", "spaces"])
 
-    def test_padding_gets_no_note(self) -> None:
+    def test_padding_changes_no_verdict(self) -> None:
         for code, last in (PASSED, "é"), (NOT_LINEARIZABLE, "a"):
             text = table("get,x,", "write,x,a", "put,other,a longer value", "read,x,a",
                          "cas,x,é,a", "append,y,b", "append,y,cc", "get,y,bcc", f"get,x,{last}")
             for layout in layouts(text):
-                self.expect_no_note(code, layout)
+                self.expect(code, layout)
 
-    def test_spaces_that_change_nothing_get_no_note(self) -> None:
+    def test_spaces_that_change_nothing_leave_no_doubt(self) -> None:
         for text in (table("put,x,a ", "get,x,a "), table("put,x,a ", "cas,x,b ,a "),
                      table("put,x,a ", "put,x,a", "get,x,a"), table("put ,x,a", " get,x,a"),
                      table('put,x, "a" ', "get,x,a"),
                      table("put,x,a", "get,x,a").replace("1,", "1 ,", 1)):
-            self.expect_no_note(PASSED, text)
+            self.expect(PASSED, text)
         for read in "b ", '"a "', "a\t":
-            self.expect_no_note(NOT_LINEARIZABLE, table("put,x,a", f"get,x,{read}"))
+            self.expect(NOT_LINEARIZABLE, table("put,x,a", f"get,x,{read}"))
 
 
 if __name__ == "__main__":

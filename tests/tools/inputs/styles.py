@@ -42,6 +42,14 @@ class Style:
             self.names["before"] = "prev"
         self.truths = {f"{ours}={theirs}" for ours, theirs in self.names.items()} | {"unit=mixed"}
 
+    def is_true(self, words, doubts):
+        """Says if the last option of a command describes this style."""
+        if words[-1] not in ("blanks", "--exact"):
+            return words[-1] in self.truths
+        lines = [doubt["line"] for doubt in doubts if doubt["name"] == "blanks"]
+        return any((self.kinds[line - 1 - self.is_csv] == "put") == (words[-1] == "--exact")
+                   for line in lines)
+
     def shows_what_it_found(self, operation):
         return {"get": True, "put": self.names["before"], "delete": self.names["found"]}[
             operation["op"]]
@@ -63,6 +71,7 @@ class Style:
         return record | ({"output": {"status": "ok", **reply}} if self.is_nested else reply)
 
     def text(self, operations):
+        self.kinds = [operation["op"] for operation in operations]
         records = [self.record(operation) for operation in operations]
         if not self.is_csv:
             return "".join(json.dumps(record) + "\n" for record in records)
@@ -84,7 +93,7 @@ class Styles(unittest.TestCase):
     def verdict(self, file, style):
         """Follows the suggestions that are true for the style, until there is a verdict."""
         words = ["check", "--json", str(file)]
-        for _ in range(6):
+        for _ in range(8):
             done = subprocess.run([os.environ["WHITEWATER"], *words], capture_output=True,
                                   text=True, check=False)
             if done.returncode == REFUSED:
@@ -92,8 +101,10 @@ class Styles(unittest.TestCase):
                 self.assertTrue(ours, done.stderr)
                 words += ["--field", f"{ours[1]}={style.names[ours[1]]}"]
             elif done.returncode == UNDECIDED:
-                commands = [shlex.split(text)[1:] for text in json.loads(done.stdout)["commands"]]
-                words = next((words for words in commands if words[-1] in style.truths), None)
+                result = json.loads(done.stdout)
+                commands = [shlex.split(text)[1:] for text in result["commands"]]
+                doubts = result["ignored"]["first"]
+                words = next((words for words in commands if style.is_true(words, doubts)), None)
                 self.assertTrue(words, done.stdout)
             else:
                 break

@@ -1,5 +1,5 @@
 #!/usr/bin/python3 -B
-"""A history doesn't pass because its times were rounded, and clocks that differ get a note."""
+"""A history doesn't pass because its times were rounded, and clocks that differ decide nothing."""
 import unittest
 
 from checking import (NOT_LINEARIZABLE, PASSED, REFUSED, UNDECIDED, VACUOUS, CheckTest,
@@ -58,20 +58,24 @@ class Rounding(CheckTest):
 
 
 class Clocks(CheckTest):
-    def test_mixed_units_get_a_note(self) -> None:
-        text = put_and_get(1772620000100, 1772620000200, 1772620001.5, 1772620002)
-        self.expect(PASSED, text, says="1772620000100 in line 2 is in milliseconds, but "
-                                       "1772620001.5 in line 3 is in seconds")
-        text = put_and_get(1772620005, 1772620006, 1772620001 * 10**9, 1772620002 * 10**9)
-        self.expect(NOT_LINEARIZABLE, text, says="mixed units")
+    def test_mixed_units_decide_nothing(self) -> None:
+        hides = put_and_get(1772620000100, 1772620000200, 1772620001.5, 1772620002)
+        accuses = put_and_get(1772620005, 1772620006, 1772620001 * 10**9, 1772620002 * 10**9)
+        for text, as_read, converted in [(hides, PASSED, NOT_LINEARIZABLE),
+                                         (accuses, NOT_LINEARIZABLE, PASSED)]:
+            self.expect(UNDECIDED, text, says="seems to count seconds")
+            self.expect(as_read, text, "--ignore units")
+            self.expect(converted, text, "--field unit=mixed")
 
-    def test_mixed_zones_get_a_note(self) -> None:
-        for zones, hours, says in [(("Z", ""), (10, 10), "has none, and was read as UTC"),
-                                   (("Z", "+01:00"), (10, 11), "compared in UTC"),
-                                   (("", ""), (10, 12), "may be in different time zones")]:
+    def test_mixed_zones_decide_nothing_unless_each_is_named(self) -> None:
+        for zones, hours, code, says in [
+                (("Z", ""), (10, 10), UNDECIDED, "has no zone"),
+                (("Z", "+01:00"), (10, 11), NOT_LINEARIZABLE, "compared in UTC"),
+                (("", ""), (10, 12), UNDECIDED, "may be in another time zone")]:
             times = [f"2026-03-01T{hours[second // 2]}:00:0{second}{zones[second // 2]}"
                      for second in range(4)]
-            self.expect(NOT_LINEARIZABLE, put_and_get(*times), says=says)
+            self.expect(code, put_and_get(*times), says=says)
+            self.expect(NOT_LINEARIZABLE, put_and_get(*times), "--ignore zones")
 
     def test_one_clock_gets_no_note(self) -> None:
         zones = ("Z", "+00:00", "+0000", "z")

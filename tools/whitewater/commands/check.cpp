@@ -42,7 +42,7 @@ po::options_description check_options() {
         "assume this initial value for every key, register, or object (default: none)");
     add("exact",
         "treat 7, \"7\", 7.0, and 07 as distinct keys or values in a history, and keep stray "
-        "spaces in CSV");
+        "spaces in CSV and blank replies");
     add("together", "check all files as one history, for example if each client wrote its own");
     add("field", po::value<std::vector<std::string>>()->value_name("OURS=YOURS"),
         "read a field, operation, outcome, or event under another name, as in "

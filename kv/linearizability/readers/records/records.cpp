@@ -325,11 +325,12 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         const bool may_be_outcome =
             as_outcome && (may_be_read ? result->is_word() : as_outcome != EventType::ok);
         if (may_be_outcome)
-            builder_.ignore(
-                {Ignored::Kind::field, name_of_field(result),
-                 may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
-                 "may be the outcome (--field outcome=NAME)", "result", "--field outcome=NAME"},
-                end.line);
+            builder_.ignore({Ignored::Kind::field, name_of_field(result),
+                             may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
+                             "may be the outcome (--field outcome=NAME)", "result",
+                             as_flag(*result) ? "--field outcome=NAME\n--field found=NAME"
+                                              : "--field outcome=NAME"},
+                            end.line);
         else if (end.f == "cas" && !as_outcome)
             end.stated.push_back({StatedValue::Role::unclear, *result, name_of_field(result)});
     }

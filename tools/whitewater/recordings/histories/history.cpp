@@ -140,7 +140,8 @@ void print_headline(const HistoryResult& result) {
             "counted through.\n");
     for (const linearizability::Omission& doubt : result.doubts)
         print_out("  {}\n", doubt_text(log, doubt));
-    if (!result.commands.empty()) print_out("  To settle that, run one of these:\n");
+    if (!result.commands.empty())
+        print_out("  To settle that, run{}:\n", result.commands.size() > 1 ? " one of these" : "");
     for (const std::string& command : result.commands) print_out("    {}\n", command);
     for (const std::string& note : result.notes())
         print_lines(fmt::format("  {}\n", wrapped(printable(note), columns(), 2)));

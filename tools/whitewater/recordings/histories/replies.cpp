@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/model_checker.hpp"
@@ -95,6 +96,20 @@ class ReplyJudge {
         return sorts;
     }
 
+    // Returns one reply of each sort that is always blank, such as the cells that a table has for
+    // deletes in a column that only puts use.
+    std::map<SortOfReply, StatedValue> blank_sorts() const {
+        std::map<SortOfReply, StatedValue> sorts;
+        std::set<SortOfReply> given;
+        for (const std::size_t index : in_log_)
+            for (const StatedValue& reply : replies_of(index)) {
+                sorts.try_emplace(sort_of(reply, index), reply);
+                if (!is_blank(reply.value)) given.insert(sort_of(reply, index));
+            }
+        std::erase_if(sorts, [&given](const auto& keyed) { return given.contains(keyed.first); });
+        return sorts;
+    }
+
     // Judges the history with the known replies, and with the unclear ones that `roles` names. The
     // result has indices of the log.
     ModelVerdict judge(const RolesOfReplies& roles) const {
@@ -124,9 +139,11 @@ class ReplyJudge {
         std::vector<std::string> replies;
         for (const std::size_t index : core)
             for (const StatedValue& reply : replies_of(index))
-                replies.push_back(fmt::format(
-                    "{} had '{}': {} in line {}", describe(history_.operations()[index]),
-                    reply.field, short_text(reply.value), log_.place_of(reply.value.line).line));
+                if (reply.role != ReplyRole::unclear)
+                    replies.push_back(fmt::format("{} had '{}': {} in line {}",
+                                                  describe(history_.operations()[index]),
+                                                  reply.field, short_text(reply.value),
+                                                  log_.place_of(reply.value.line).line));
         return fmt::format("No order of the operations explains that the reply to {}",
                            fmt::join(replies, ", and that to "));
     }
@@ -184,6 +201,17 @@ Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
                             : "--field before=NAME\n--field after=NAME"};
 }
 
+Omission doubt_about_blanks(const Log& log, const StatedValue& reply) {
+    Omission doubt = doubt_about_reply(log, reply);
+    doubt.kind = Ignored::Kind::assumption;
+    doubt.name = "blanks";
+    doubt.why = log.store->keep(fmt::format(
+        "has a blank '{}', as all such operations do, which may mean that the key was missing",
+        reply.field));
+    doubt.readings = "--exact";
+    return doubt;
+}
+
 }  // namespace
 
 std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& options,
@@ -194,6 +222,9 @@ std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& o
     if (!history) return {};  // it has transactions
     const ReplyJudge judge(log, options, std::move(history.value()), verdict);
     RolesOfReplies roles;
+    std::map<SortOfReply, StatedValue> blanks;
+    if (!options.is_exact) blanks = judge.blank_sorts();
+    for (const auto& [sort, example] : blanks) roles[sort] = ReplyRole::unclear;
     const ModelVerdict known = judge.judge(roles);
     verdict.judgement = known.judgement;
     verdict.order = known.order;
@@ -206,6 +237,13 @@ std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& o
         return {};
     }
     std::vector<Omission> doubts;
+    for (const auto& [sort, example] : blanks) {
+        if (example.role == ReplyRole::unclear) continue;
+        RolesOfReplies as_written = roles;
+        as_written.erase(sort);
+        if (judge.judge(as_written).judgement != Judgement::ok)
+            doubts.push_back(doubt_about_blanks(log, example));
+    }
     for (const auto& [sort, example] : judge.unclear_sorts()) {
         const auto fits = [&, key = sort](ReplyRole role) {
             roles[key] = role;

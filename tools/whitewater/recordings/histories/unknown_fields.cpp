@@ -92,23 +92,23 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
     return worst;
 }
 
-// Returns true if the field may say what writes have found or left: it is a flag that differs among
-// them, or no read has it, and it is a flag or one of the written values.
+// Returns true if the field may say what writes have found or left: it is a flag that isn't the
+// same in all operations, or no read has it, and it shows one of the written values.
 bool may_describe_writes(const Log& log, const UnknownField& field) {
     std::set<std::uint32_t> written;
     std::set<std::uint32_t> of_writes;
-    bool has_read = false;
+    std::set<std::uint32_t> of_all;  // with 0 for an operation that lacks it
     for (const Logged& operation : log.operations) {
         const std::uint32_t value = field.values[operation.number];
         const bool is_read = is_read_operation(operation.f);
         if (is_read && value != 0 && !field.is_boolean) return false;
-        has_read |= is_read && value != 0;
+        if (operation.ending == Ending::ok) of_all.insert(value);
         if (is_read || operation.f == "txn") continue;
         if (operation.ending == Ending::ok && value != 0) of_writes.insert(value);
         written.insert(hash_of_value(operation.argument));
         for (const Datum& item : operation.argument.items) written.insert(hash_of_value(item));
     }
-    if (field.is_boolean) return of_writes.size() > (has_read ? 1 : 0);
+    if (field.is_boolean) return !of_writes.empty() && of_all.size() > 1;
     return std::any_of(of_writes.begin(), of_writes.end(),
                        [&written](std::uint32_t value) { return written.contains(value); });
 }
@@ -125,7 +125,6 @@ struct PossibleMeaning {
 // the history again, with the operations of each value apart.
 PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
                                     const LogVerdict& verdict, std::chrono::milliseconds budget) {
-    constexpr std::string_view as_flag = "--field found=NAME\n--field outcome=NAME";
     const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
     if (field.may_be_time)
         return {
@@ -144,11 +143,11 @@ PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
         (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
         return {"may be what the operation read (--field result=NAME)", "--field result=NAME"};
     if (fails && marks_violating_operation(log, field, verdict))
-        return {"may change what the operation means", as_flag};
+        return {"may change what the operation means", "--field outcome=NAME"};
     if (!fails && comes_with_answers && log.format == Format::json_lines &&
         may_describe_writes(log, field))
         return {"may say what a write has found or left",
-                field.is_boolean ? as_flag : "--field before=NAME\n--field after=NAME"};
+                field.is_boolean ? "--field outcome=NAME" : ""};
     // A part of the key must be known at the call. Splitting costs another search, so a history
     // that passes is split only if the field looks like the name of a table.
     if (!field.is_of_calls || !(fails || is_seldom_switched(log, field))) return {};
@@ -159,6 +158,18 @@ PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
                 "--field group=NAME"};
     if (log.format != Format::json_lines) return {"may be a part of the key"};
     return {"may be a part of the key (--field group=NAME)", "--field group=NAME"};
+}
+
+// Whatever else the field may mean, it may describe the state of the key.
+std::string_view readings_of(const UnknownField& field, const PossibleMeaning& meaning,
+                             const Log& log) {
+    if (log.format != Format::json_lines) return {};
+    std::string readings;
+    if (field.is_boolean)
+        readings = "--field found=NAME\n";
+    else if (may_describe_writes(log, field))
+        readings = "--field before=NAME\n--field after=NAME\n";
+    return log.store->keep(readings.append(meaning.readings));
 }
 
 }  // namespace
@@ -174,7 +185,7 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             const PossibleMeaning meaning =
                 possible_meaning_of(field, log, verdict, options.budget);
             omission.why = meaning.why;
-            omission.readings = log.format == Format::json_lines ? meaning.readings : "";
+            omission.readings = readings_of(field, meaning, log);
             if (!omission.why.empty()) doubts.push_back(omission);
         }
     return doubts;
