@@ -24,7 +24,8 @@ std::string label_of(const Logged& logged) {
     if (!logged.argument.is_nil()) label += ' ' + to_text(logged.argument);
     if (logged.ending != Ending::ok)
         return label + (logged.ending == Ending::fail ? " failed" : " ?");
-    return logged.result.is_nil() ? label : label + " = " + to_text(logged.result);
+    const bool only_echoes = logged.f == "put" && is_same_value(logged.result, logged.argument);
+    return logged.result.is_nil() || only_echoes ? label : label + " = " + to_text(logged.result);
 }
 
 // Moves the answers that the cause is about to the front of the core. The rest is settled. If these
