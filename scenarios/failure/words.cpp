@@ -30,9 +30,12 @@ std::string shell_word(const std::string& word) {
     constexpr std::string_view plain =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=%:,+@";
     if (!word.empty() && word.find_first_not_of(plain) == std::string::npos) return word;
-    if (printable(word) != word) return escaped_word(word);
+    return printable(word) == word ? single_quoted(word) : escaped_word(word);
+}
+
+std::string single_quoted(std::string_view text) {
     std::string quoted = "'";
-    for (const char c : word) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    for (const char c : text) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
     return quoted + "'";
 }
 

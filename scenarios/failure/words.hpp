@@ -12,6 +12,9 @@ namespace whitewater::scenarios {
 // Returns the word, quoted if a shell would change or split it.
 std::string shell_word(const std::string& word);
 
+// Quotes the text for any POSIX shell, and leaves its line breaks and control characters in it.
+std::string single_quoted(std::string_view text);
+
 // Returns the time with six decimals: "0.205093s".
 std::string time_with_six_decimals(Time time);
 
