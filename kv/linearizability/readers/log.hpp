@@ -113,6 +113,7 @@ struct UnknownField {
     bool is_boolean = false;
     bool is_in_empty_read = false;  // true if it is in the answer to a read that shows no value
     bool is_in_full_read = false;   // likewise, that shows one
+    bool has_inner_value = false;   // true if it is an object with a field "value"
     bool may_be_time = false;       // true if it could order the events, and not as the lines do
 };
 

@@ -56,6 +56,48 @@ class Replies(CheckTest):
         self.expect(PASSED, text, "--field before=prev --ignore blanks")
         self.expect(NOT_LINEARIZABLE, text, "--field before=prev --exact")
 
+    def test_an_error_may_be_the_answer_of_a_cas_or_a_delete(self) -> None:
+        cas = {"op": "cas", "value": "b", "error": "no"}
+        delete, get = {"op": "delete", "error": "no"}, {"op": "get", "value": "a"}
+        for code, operations in [(PASSED, [delete, PUT, cas | {"expected": "z"}, get]),
+                                 (NOT_LINEARIZABLE, [PUT, cas | {"expected": "a"}, get]),
+                                 (NOT_LINEARIZABLE, [PUT, delete, get])]:
+            self.expect(UNDECIDED, in_turn(*operations), says="--field miss=no")
+            self.expect(code, in_turn(*operations), "--field miss=no")
+            self.expect(PASSED, in_turn(*operations), "--field info=no")
+
+    def test_a_result_may_say_that_the_write_has_failed(self) -> None:
+        text = in_turn(PUT | {"result": "OK"}, {"op": "put", "value": "b", "result": "Busy"},
+                       {"op": "get", "result": "a"})
+        self.expect(UNDECIDED, text, says="--field fail=Busy")
+        self.expect(PASSED, text, "--field fail=Busy")
+        self.expect(NOT_LINEARIZABLE, text, "--ignore result")
+
+    def test_a_text_may_stand_for_a_missing_key(self) -> None:
+        for value, option in ("", '""'), ("NOT_FOUND", "NOT_FOUND"):
+            text = in_turn(PUT, {"op": "delete"}, {"op": "get", "value": value})
+            self.expect(UNDECIDED, text, says=f"miss={option}")
+            self.expect(PASSED, text, f"--field miss={option}")
+            self.expect(NOT_LINEARIZABLE, text, "--ignore miss")
+            self.expect(NOT_LINEARIZABLE, in_turn(PUT, {"op": "get", "value": value}))
+
+    def test_a_field_that_only_writes_have_may_be_a_reply(self) -> None:
+        get = {"op": "get", "value": "a"}
+        cas = {"op": "cas", "expected": "z", "value": "b", "swapped": False, "actual": "q"}
+        self.expect(UNDECIDED, in_turn(PUT, cas, get), says="--field before=actual")
+        self.expect(NOT_LINEARIZABLE, in_turn(PUT, cas, get), "--field before=actual")
+        self.expect(PASSED, in_turn(PUT | {"node": "n1", "retried": True},
+                                    get | {"node": "n1", "retried": False, "client": 2}))
+
+    def test_some_command_has_the_right_reading(self) -> None:
+        for text, option in [
+                (in_turn(PUT, {"op": "get", "response": {"value": "a"}}), "--field result=response.value"),
+                (in_turn(PUT | {"bucket": "u"}, {"op": "get", "bucket": "v"}), "--field group=bucket"),
+                (in_turn(PUT | {"size": 1, "ttl": 9}, {"op": "get", "value": "a"}),
+                 "--ignore size --ignore ttl")]:
+            self.expect(UNDECIDED, text, says=option)
+            self.expect(PASSED, text, option)
+
     def test_an_error_names_the_right_remedy(self) -> None:
         cas = {"op": "cas", "value": "b"}
         self.expect(PASSED, in_turn(PUT, cas | {"expect": "a"}))

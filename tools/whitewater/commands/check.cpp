@@ -96,7 +96,7 @@ std::optional<Diagnostic> read_options(const Parsed& parsed, CheckHistoryOptions
 Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
-        " client op key group value result expected swapped found before after start end unit "
+        " client op key group value result expected swapped found before after miss start end unit "
         "outcome "
         "error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";

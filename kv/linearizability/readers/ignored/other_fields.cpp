@@ -55,6 +55,7 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     std::uint32_t& hash = field.values[operation.number];
     if (hash == 0) hash = hash_of_value(value);
     field.is_boolean = value.kind == Datum::Kind::boolean;
+    field.has_inner_value |= value.kind == Datum::Kind::map && value.find("value") != nullptr;
     field.is_of_calls |= !operation.ending;
     if (!operation.ending) return harmless;
 

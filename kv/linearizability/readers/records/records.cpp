@@ -245,15 +245,8 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     const Datum* error = record_.take({"error", "err"});
     const bool has_error = is_error(error);
     if (has_error && end.type == EventType::ok) {
-        // With --field ok=TEXT, the user has said that this error is an answer.
-        const std::optional<EventType> type_in_error =
-            error->is_word() ? type_of(*error) : std::nullopt;
-        end.type = type_in_error == EventType::ok ? EventType::ok : EventType::info;
-        if (!type_in_error && (is_read_operation(end.f) || is_given(outcome)))
-            builder_.ignore({Ignored::Kind::field, name_of_field(error), Doubt::of_any_verdict,
-                             "may be an answer, such as a missing key (--field ok=TEXT)", "error",
-                             builder_.log().store->keep("--field ok=" + text_of(*error))},
-                            end.line);
+        end.type = is_given(outcome) ? EventType::ok : EventType::info;
+        take_error(*error, end);
     }
     if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
         standard_name_of(*outcome, dialect_.renamings, event_type) == "false")
@@ -269,6 +262,30 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     else if (end.type == EventType::info)
         builder_.ignore({Ignored::Kind::assumption, "unknown outcome"}, end.line);
     return std::nullopt;
+}
+
+// Sets the type of `end`, which is `ok` if the record has such an outcome beside its error. The
+// error may be an answer: that the key is missing, or that a cas has found another value.
+void RecordReader::take_error(const Datum& error, LoggedEvent& end) {
+    const bool is_remove = end.f == "delete" || end.f == "remove" || end.f == "del";
+    const bool may_miss = is_read_operation(end.f) || end.f == "cas" || is_remove;
+    const bool may_be_answer = may_miss || end.type == EventType::ok;
+    if (may_miss && dialect_.meaning_of(error) == "miss") {
+        end.type = EventType::ok;
+        end.is_mismatch = end.f == "cas";
+        Datum no{Datum::Kind::boolean, error.line, error.column, 0, {}, {}};
+        if (end.f != "cas")
+            end.stated.push_back({StatedValue::Role::found, no, name_of_field(&error)});
+        return;
+    }
+    const auto type = error.kind == Datum::Kind::boolean ? std::nullopt : type_of(error);
+    end.type = type == EventType::ok ? EventType::ok : EventType::info;
+    if (type || !may_be_answer) return;
+    builder_.ignore({Ignored::Kind::field, name_of_field(&error), Doubt::of_any_verdict,
+                     "may be an answer, such as a missing key (--field miss=TEXT)", "error",
+                     builder_.log().store->keep(fmt::format(
+                         "--field miss={0}\n--field info={0}\n--field ok={0}", text_of(error)))},
+                    end.line);
 }
 
 // Returns true if an object under "result" or "output" holds the parts of a reply, as in
@@ -309,14 +326,22 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     const Datum* result = take_returned_value();
     const bool is_porcupine = builder_.log().style == "porcupine-json";
     if (is_porcupine && is_read_operation(end.f)) end.value = Datum();
+    // With --field fail=TEXT or the like, the user has said that this result is an outcome.
+    if (const auto type = result ? event_type(dialect_.meaning_of(*result)) : std::nullopt;
+        type && type != EventType::invoke && end.type == EventType::ok) {
+        end.type = *type;
+        result = nullptr;
+    }
     if (end.type != EventType::ok) return std::nullopt;
     const bool may_be_read = is_read_operation(end.f) || end.f == "txn" || end.f.empty();
+    // A result of 0 or 1 may also be the value that the cas has found.
+    const bool has_flag = is_given(swapped) && as_flag(*swapped);
     if (end.f == "cas" && !is_given(swapped)) swapped = result;
-    if (is_given(swapped) && swapped->kind != Datum::Kind::boolean)
+    if (is_given(swapped) && swapped->kind != Datum::Kind::boolean && !has_flag)
         return builder_.wrong(*swapped,
                               "the result of a cas should be true or false; name its field with "
                               "--field swapped=NAME");
-    end.is_mismatch = is_given(swapped) && swapped->integer == 0;
+    end.is_mismatch |= is_given(swapped) && swapped->integer == 0;
     // In a cas that didn't swap, a pair only repeats the arguments, and nil is an empty cell.
     // Neither is the value that the cas found.
     if (end.is_mismatch && (end.value.is_list_of(2) || end.value.is_nil())) end.has_value = false;
@@ -343,6 +368,7 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     }
     // Go and CSV write a missing value as an empty one.
     if (!builder_.log().style.empty() && is_blank(end.value)) end.value = Datum();
+    if (may_be_read && dialect_.meaning_of(end.value) == "miss") end.value = Datum();
     return std::nullopt;
 }
 

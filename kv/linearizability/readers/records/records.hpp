@@ -23,6 +23,12 @@ struct HistoryConventions {
         return std::any_of(renamings.begin(), renamings.end(),
                            [ours](const auto& pair) { return pair.first == ours; });
     }
+    // Returns what the user has said that the value means, such as "fail", or an empty string.
+    std::string_view meaning_of(const Datum& value) const {
+        for (const auto& [ours, theirs] : renamings)
+            if (theirs == to_text(value) || is_same_word(theirs, text_of(value))) return ours;
+        return {};
+    }
 };
 
 // Turns each record into one event or, if it has a start, into the two events of an operation.
@@ -48,6 +54,7 @@ class RecordReader {
     std::optional<Diagnostic> take_result(LoggedEvent& end);
     std::optional<Diagnostic> take_time(const Datum* time, LoggedEvent& event);
     void take_argument(LoggedEvent& event);
+    void take_error(const Datum& error, LoggedEvent& end);
     void take_stated_values(LoggedEvent& end);
     const Datum* take_returned_value();
     bool are_maps_envelopes() const;

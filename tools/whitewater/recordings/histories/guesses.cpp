@@ -1,12 +1,15 @@
-// Judges a history again with its spellings or spaces kept, and compares the verdicts.
+// Judges a history again with each other reading of its values, and compares the verdicts.
 #include "tools/whitewater/recordings/histories/guesses.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 #include <vector>
 
 #include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/readers/records/field_finder.hpp"
 #include "sim/base/lines.hpp"
 #include "tools/whitewater/recordings/histories/replies.hpp"
 #include "tools/whitewater/recordings/histories/spellings.hpp"
@@ -98,25 +101,64 @@ void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& 
         place.file, place.line);
 }
 
+// Returns true for a text such as "" or "NOT_FOUND", with which clients log a missing key.
+bool may_stand_for_nil(const Datum& value) {
+    std::string letters = in_lower_case(value.text);
+    std::erase_if(letters, [](char c) { return c == '_' || c == '-' || c == ' '; });
+    return value.kind == Datum::Kind::text &&
+           (letters.empty() || letters == "none" || letters == "missing" ||
+            letters.ends_with("notfound") || letters.ends_with("nokey"));
+}
+
+void try_missing_key(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
+    const auto read = std::find_if(verdict.core.begin(), verdict.core.end(), [&](std::size_t i) {
+        return is_read_operation(log.operations[i].f) &&
+               may_stand_for_nil(log.operations[i].result);
+    });
+    if (read == verdict.core.end() || log.format != Format::json_lines) return;
+    const Datum text = log.operations[*read].result;
+    Log other = log;
+    for (Logged& operation : other.operations)
+        if (is_read_operation(operation.f) && is_same_value(operation.result, text))
+            operation.result = Datum();
+    if (!other_verdict(other, verdict, options)) return;
+    const Place place = log.place_of(text.line);
+    log.omissions.note(
+        {Ignored::Kind::assumption, "miss", Doubt::of_violation,
+         log.store->keep(fmt::format("has {}, which may stand for a missing key", to_text(text))),
+         "", log.store->keep("--field miss=" + (is_blank(text) ? to_text(text) : text_of(text)))},
+        place.file, place.line);
+}
+
 }  // namespace
 
 void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
                         const CheckHistoryOptions& options) {
     if (exact && other_verdict(*exact, verdict, options)) log.omissions = exact->omissions;
     if (log.with_spaces) try_spaces(log, verdict, options);
+    if (!options.is_exact) try_missing_key(log, verdict, options);
 }
 
-std::vector<std::string> commands_to_settle(const Omission& doubt,
+std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts,
                                             const CheckHistoryOptions& options) {
     std::vector<std::string> commands;
-    for (const std::string_view line : lines_of(doubt.readings)) {
-        const std::size_t space = std::min(line.find(' '), line.size());
-        std::string value(line.substr(std::min(space + 1, line.size())));
-        if (value.ends_with("=NAME")) value.replace(value.rfind('=') + 1, value.size(), doubt.name);
-        commands.push_back(fmt::format("{} {}{}", options.command, line.substr(0, space),
-                                       value.empty() ? "" : " " + shell_word(value)));
+    const auto add = [&](const std::string& words) {
+        const std::string command = options.command + words;
+        if (std::count(commands.begin(), commands.end(), command) == 0) commands.push_back(command);
+    };
+    std::string ignoring_all;
+    for (const Omission& doubt : doubts) {
+        for (const std::string_view line : lines_of(doubt.readings)) {
+            const std::size_t space = std::min(line.find(' '), line.size());
+            std::string value(line.substr(std::min(space + 1, line.size())));
+            if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
+                value.replace(name + 1, std::strlen("NAME"), doubt.name);
+            add(fmt::format(" {}{}", line.substr(0, space),
+                            value.empty() ? "" : " " + shell_word(value)));
+        }
+        ignoring_all += " --ignore " + shell_word(doubt.name);
     }
-    commands.push_back(fmt::format("{} --ignore {}", options.command, shell_word(doubt.name)));
+    if (!doubts.empty()) add(ignoring_all);
     return commands;
 }
 

@@ -19,8 +19,8 @@ namespace whitewater::tools {
 void try_other_readings(linearizability::Log& log, const std::optional<linearizability::Log>& exact,
                         const LogVerdict& verdict, const CheckHistoryOptions& options);
 
-// Returns a command for each reading of the doubt. The last one ignores it.
-std::vector<std::string> commands_to_settle(const linearizability::Omission& doubt,
+// Returns a command for each reading of each doubt. The last one ignores them all.
+std::vector<std::string> commands_to_settle(const std::vector<linearizability::Omission>& doubts,
                                             const CheckHistoryOptions& options);
 
 }  // namespace whitewater::tools

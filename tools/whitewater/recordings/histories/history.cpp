@@ -263,9 +263,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
                            doubt.file, doubt.line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
-    for (const linearizability::Omission& doubt : result.doubts)
-        for (std::string& command : commands_to_settle(doubt, options))
-            result.commands.push_back(std::move(command));
+    result.commands = commands_to_settle(result.doubts, options);
 }
 
 }  // namespace

@@ -189,6 +189,9 @@ class ReplyJudge {
 
 Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
     const Place place = log.place_of(reply.value.line);
+    std::string readings = as_flag(reply.value) ? "--field found=NAME\n" : "";
+    if (reply.value.is_word())
+        readings = fmt::format("--field fail={0}\n--field info={0}\n", text_of(reply.value));
     return {.kind = Ignored::Kind::field,
             .name = std::string(reply.field),
             .doubt = Doubt::of_any_verdict,
@@ -196,9 +199,7 @@ Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
             .count = 1,
             .file = place.file,
             .line = place.line,
-            .readings = as_flag(reply.value)
-                            ? "--field found=NAME\n--field before=NAME\n--field after=NAME"
-                            : "--field before=NAME\n--field after=NAME"};
+            .readings = log.store->keep(readings + "--field before=NAME\n--field after=NAME")};
 }
 
 Omission doubt_about_blanks(const Log& log, const StatedValue& reply) {
@@ -212,12 +213,31 @@ Omission doubt_about_blanks(const Log& log, const StatedValue& reply) {
     return doubt;
 }
 
+// A result such as "ErrWrongLeader", which nobody has written, may say that the write has failed.
+std::vector<Omission> doubts_about_outcomes(const Log& log) {
+    std::set<std::string> written;
+    for (const Logged& operation : log.operations) {
+        written.insert(text_of(operation.argument));
+        for (const Datum& item : operation.argument.items) written.insert(text_of(item));
+    }
+    for (const auto& [number, reply] : log.replies_to_writes) {
+        if (reply.role != ReplyRole::unclear || !reply.value.is_word() || is_blank(reply.value) ||
+            written.contains(text_of(reply.value)))
+            continue;
+        Omission doubt = doubt_about_reply(log, reply);
+        doubt.why = "may say that the write has failed";
+        return {doubt};
+    }
+    return {};
+}
+
 }  // namespace
 
 std::vector<Omission> judge_replies(const Log& log, const CheckHistoryOptions& options,
                                     LogVerdict& verdict) {
     const std::optional<StoreModel> model = store_model_named(verdict.model);
-    if (log.replies_to_writes.empty() || verdict.judgement != Judgement::ok || !model) return {};
+    if (log.replies_to_writes.empty() || !model) return {};
+    if (verdict.judgement != Judgement::ok) return doubts_about_outcomes(log);
     Result<History> history = store_history(log, *model);
     if (!history) return {};  // it has transactions
     const ReplyJudge judge(log, options, std::move(history.value()), verdict);

@@ -92,84 +92,92 @@ linearizability::Judgement judgement_when_split(const Log& log, const UnknownFie
     return worst;
 }
 
-// Returns true if the field may say what writes have found or left: it is a flag that isn't the
-// same in all operations, or no read has it, and it shows one of the written values.
+// Returns true if the field may say what writes have found or left. A flag may unless it is the
+// same in all operations, or is false in a read that has found a value. Any other field may if it
+// is particular to writes, or shows one of the written values, and no read has it.
 bool may_describe_writes(const Log& log, const UnknownField& field) {
+    const std::uint32_t hash_of_false = hash_of_value({Datum::Kind::boolean, 0, 0, 0, {}, {}});
     std::set<std::uint32_t> written;
     std::set<std::uint32_t> of_writes;
     std::set<std::uint32_t> of_all;  // with 0 for an operation that lacks it
     for (const Logged& operation : log.operations) {
         const std::uint32_t value = field.values[operation.number];
         const bool is_read = is_read_operation(operation.f);
-        if (is_read && value != 0 && !field.is_boolean) return false;
+        const bool denies_value = value == hash_of_false && !shows_nothing(operation);
+        if (is_read && value != 0 && (!field.is_boolean || denies_value)) return false;
         if (operation.ending == Ending::ok) of_all.insert(value);
         if (is_read || operation.f == "txn") continue;
         if (operation.ending == Ending::ok && value != 0) of_writes.insert(value);
         written.insert(hash_of_value(operation.argument));
         for (const Datum& item : operation.argument.items) written.insert(hash_of_value(item));
     }
-    if (field.is_boolean) return !of_writes.empty() && of_all.size() > 1;
-    return std::any_of(of_writes.begin(), of_writes.end(),
+    if (of_writes.empty()) return false;
+    if (field.is_boolean) return of_all.size() > 1;
+    return of_all.contains(0) ||
+           std::any_of(of_writes.begin(), of_writes.end(),
                        [&written](std::uint32_t value) { return written.contains(value); });
 }
 
-// A possible meaning of an unknown field, and the options that declare it.
-struct PossibleMeaning {
-    std::string_view why{};  // empty if it can't change the verdict
-    std::string_view readings{};
-};
-
-// Returns what an unknown field may mean if that could change the verdict. The field's values
-// decide, not its name. It may be the real time, the result of reads that seem empty, a flag on a
-// violating operation, the reply to a write, or a part of the key. To test the last, this checks
-// the history again, with the operations of each value apart.
-PossibleMeaning possible_meaning_of(const UnknownField& field, const Log& log,
-                                    const LogVerdict& verdict, std::chrono::milliseconds budget) {
-    const bool fails = verdict.judgement == linearizability::Judgement::not_linearizable;
-    if (field.may_be_time)
-        return {
-            "may be the time (--field time=NAME), and then the lines are not in the order of "
-            "the events",
-            "--field time=NAME"};
+// Say a read has its answer in "got":7, so that it seems to have found nothing. That can cause a
+// violation, or let a history pass in which no read shows any value.
+bool may_be_result(const Log& log, const UnknownField& field, const LogVerdict& verdict) {
     const auto shows_value = [](const Logged& operation) {
         return (is_read_operation(operation.f) || operation.f == "txn") &&
                operation.ending == Ending::ok && !shows_nothing(operation);
     };
-    const bool is_only_in_empty_reads = field.is_in_empty_read && !field.is_in_full_read;
-    const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
-    // Say a read has its answer in "got":7, so that it seems to have found nothing. That can cause
-    // a violation, or let a history pass in which no read shows any value.
-    if (is_only_in_empty_reads && !field.is_boolean && comes_with_answers &&
-        (fails || std::none_of(log.operations.begin(), log.operations.end(), shows_value)))
-        return {"may be what the operation read (--field result=NAME)", "--field result=NAME"};
-    if (fails && marks_violating_operation(log, field, verdict))
-        return {"may change what the operation means", "--field outcome=NAME"};
-    if (!fails && comes_with_answers && log.format == Format::json_lines &&
-        may_describe_writes(log, field))
-        return {"may say what a write has found or left",
-                field.is_boolean ? "--field outcome=NAME" : ""};
-    // A part of the key must be known at the call. Splitting costs another search, so a history
-    // that passes is split only if the field looks like the name of a table.
-    if (!field.is_of_calls || !(fails || is_seldom_switched(log, field))) return {};
-    const auto when_split = judgement_when_split(log, field, verdict.model, budget);
-    if (when_split == verdict.judgement) return {};
-    if (when_split == linearizability::Judgement::undecided)
-        return {"may be a part of the key, and --budget was too small to try that",
-                "--field group=NAME"};
-    if (log.format != Format::json_lines) return {"may be a part of the key"};
-    return {"may be a part of the key (--field group=NAME)", "--field group=NAME"};
+    return field.is_in_empty_read && !field.is_in_full_read && !field.is_boolean &&
+           (verdict.judgement == linearizability::Judgement::not_linearizable ||
+            std::none_of(log.operations.begin(), log.operations.end(), shows_value));
 }
 
-// Whatever else the field may mean, it may describe the state of the key.
-std::string_view readings_of(const UnknownField& field, const PossibleMeaning& meaning,
-                             const Log& log) {
-    if (log.format != Format::json_lines) return {};
-    std::string readings;
-    if (field.is_boolean)
-        readings = "--field found=NAME\n";
-    else if (may_describe_writes(log, field))
-        readings = "--field before=NAME\n--field after=NAME\n";
-    return log.store->keep(readings.append(meaning.readings));
+// A possible meaning of an unknown field, and the options that declare it.
+struct PossibleMeaning {
+    std::string_view why;
+    std::string_view readings{};
+};
+
+// Returns what an unknown field may mean if that could change the verdict. The field's values
+// decide, not its name. To see whether it is a part of the key, this checks the history again, with
+// the operations of each value apart.
+std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, const Log& log,
+                                                  const LogVerdict& verdict,
+                                                  std::chrono::milliseconds budget) {
+    using linearizability::Judgement;
+    const bool fails = verdict.judgement == Judgement::not_linearizable;
+    const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
+    std::vector<PossibleMeaning> meanings;
+    if (field.may_be_time)
+        meanings.push_back(
+            {"may be the time (--field time=NAME), and then the lines are not in "
+             "the order of the events",
+             "--field time=NAME"});
+    if (comes_with_answers && may_be_result(log, field, verdict))
+        meanings.push_back(
+            {"may be what the operation read (--field result=NAME)",
+             field.has_inner_value ? "--field result=NAME.value" : "--field result=NAME"});
+    if (fails && marks_violating_operation(log, field, verdict))
+        meanings.push_back({"may change what the operation means", "--field outcome=NAME"});
+    // A part of the key must be known at the call. Splitting costs another search, so a history
+    // that passes is split only if the field looks like the name of a table.
+    const bool may_split = field.is_of_calls && (fails || is_seldom_switched(log, field));
+    const Judgement when_split =
+        may_split ? judgement_when_split(log, field, verdict.model, budget) : verdict.judgement;
+    if (when_split == Judgement::undecided)
+        meanings.push_back({"may be a part of the key, and --budget was too small to try that",
+                            "--field group=NAME"});
+    else if (when_split != verdict.judgement)
+        meanings.push_back({log.format == Format::json_lines
+                                ? "may be a part of the key (--field group=NAME)"
+                                : "may be a part of the key",
+                            "--field group=NAME"});
+    // A reply can't excuse a violation, but it may be what the field means.
+    const bool describes_writes = comes_with_answers && may_describe_writes(log, field);
+    if ((!fails && describes_writes) ||
+        (!meanings.empty() && (describes_writes || field.is_boolean)))
+        meanings.push_back({"may say what a write has found or left",
+                            field.is_boolean ? "--field found=NAME\n--field outcome=NAME"
+                                             : "--field before=NAME\n--field after=NAME"});
+    return meanings;
 }
 
 }  // namespace
@@ -182,11 +190,15 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             if (omission.kind != Ignored::Kind::field || omission.name != field.name ||
                 omission.doubt != Doubt::none || is_named_in(options.ignore, omission))
                 continue;
-            const PossibleMeaning meaning =
-                possible_meaning_of(field, log, verdict, options.budget);
-            omission.why = meaning.why;
-            omission.readings = readings_of(field, meaning, log);
-            if (!omission.why.empty()) doubts.push_back(omission);
+            const auto meanings = possible_meanings_of(field, log, verdict, options.budget);
+            if (meanings.empty()) continue;
+            std::string readings;
+            for (const PossibleMeaning& meaning : meanings)
+                readings.append(meaning.readings).push_back('\n');
+            omission.why = meanings.front().why;
+            // Only JSON and CSV can be read with other names.
+            omission.readings = log.format == Format::json_lines ? log.store->keep(readings) : "";
+            doubts.push_back(omission);
         }
     return doubts;
 }
