@@ -1,7 +1,7 @@
 // Runs a whole scenario as a case, and asks the test's property about it.
 #include "scenarios/testing/case_source.hpp"
 
-#include <whitewater/detail/finished_run.hpp>
+#include <whitewater/detail/ended_run.hpp>
 
 #include "scenarios/runner/findings.hpp"
 #include "scenarios/runner/totals/tally.hpp"
@@ -13,7 +13,7 @@ namespace whitewater::test::detail {
 
 namespace {
 
-testing::FinishedRun as_finished_run(const scenarios::RunResult& result) {
+testing::EndedRun as_ended_run(const scenarios::RunResult& result) {
     const scenarios::RunFigures& all = result.figures;
     std::optional<testing::SimulatedTime> recovery;
     if (all.recovery) recovery = {all.recovery->us};
@@ -79,7 +79,7 @@ Objection CaseSource::objection_to(const scenarios::RunResult& result,
     };
     with_assertions_to(keep_first, [&] {
         try {
-            std::string problem = property_(as_finished_run(result));
+            std::string problem = property_(as_ended_run(result));
             if (!problem.empty()) keep_first({Objection::Kind::failure, std::move(problem)});
         } catch (...) {
             keep_first(shared.current_exception());

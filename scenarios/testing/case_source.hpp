@@ -40,7 +40,7 @@ struct CaseEnd {
     Caller last_call{};              // that has acted
 };
 
-// Who writes the scenarios of a test.
+// The writer of a test's scenarios.
 enum class Author : std::uint8_t { body, generator, swarm, user };
 
 class CaseSource {

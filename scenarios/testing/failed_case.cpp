@@ -152,10 +152,20 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
     const Finding& finding = failed.result.findings.front();
     const bool is_live = cases.author() == Author::body;
     // Parsing gives the steps of a body the lines that they have in the file.
-    const scenarios::Scenario scenario =
-        is_live ? scenarios::parse(print(failed.recording), shared.name).value() : failed.recording;
+    const Result<scenarios::Scenario> parsed =
+        is_live ? scenarios::parse(print(failed.recording), shared.name) : failed.recording;
     const std::string case_command =
         testing::command_of_test(test.rapidcheck_params, choice_of_case(end));
+    if (!parsed)
+        return fmt::format(
+            "{}{}{}The run can't be saved as a scenario: {}\n  reproduce it with\n    {}\n",
+            opening_of(failed, end), log_in(end),
+            finding.id == scenarios::failed_property
+                ? ""
+                : fmt::format("{}: {}\n", finding.id,
+                              printable(scenarios::cut_to(finding.sentence, 1'000))),
+            parsed.errors().front().message, case_command);
+    const scenarios::Scenario& scenario = parsed.value();
     if (finding.verdict == Verdict::undecided || finding.verdict == Verdict::vacuous)
         return fmt::format("{}  reproduce it with\n    {}\n",
                            testing::finding_text(scenario, failed.result), case_command);

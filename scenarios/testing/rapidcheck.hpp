@@ -9,14 +9,14 @@
 //         }));
 //     }
 //
-// <whitewater/detail/finished_run.hpp> lists the figures of a run.
+// <whitewater/detail/ended_run.hpp> lists the figures of a run.
 //
 // The reason for a failure is printed, and recorded as the property `whitewater` in JUnit's XML. To
 // look inside the cluster, or to choose the faults, use <whitewater/test.hpp> instead.
 // RC_PARAMS="max_success=1000 seed=7" sets the number of runs and their seed, as for any property.
 #pragma once
 
-#include <whitewater/detail/finished_run.hpp>
+#include <whitewater/detail/ended_run.hpp>
 #include <whitewater/detail/rapidcheck.hpp>
 #ifdef GTEST_TEST
 #include <whitewater/detail/googletest.hpp>

@@ -134,7 +134,7 @@ TEST(Properties, FailIfKnownFindingsEndEveryRun) {
 
 TEST(Properties, HoldForRandomScenarios) {
     std::uint64_t runs = 0;
-    EXPECT_TRUE(holds_for_random_scenarios([&runs](const FinishedRun&) {
+    EXPECT_TRUE(holds_for_random_scenarios([&runs](const EndedRun&) {
         ++runs;
         return "";
     }));
@@ -144,7 +144,7 @@ TEST(Properties, HoldForRandomScenarios) {
 TEST(Properties, AreShrunkWithTheirScenario) {
     const std::filesystem::path folder = ::testing::TempDir() + "whitewater.properties";
     ::setenv("WHITEWATER_COUNTEREXAMPLES", folder.c_str(), 1);
-    const auto few_elections = [](const FinishedRun& run) {
+    const auto few_elections = [](const EndedRun& run) {
         return run.figures.elections < 3 ? "" : "there are too many elections";
     };
     ::testing::internal::CaptureStdout();
@@ -160,7 +160,7 @@ TEST(Properties, AreShrunkWithTheirScenario) {
 
     ::setenv("WHITEWATER_REPLAY", saved.c_str(), 1);
     std::uint64_t runs = 0;
-    const auto counted = [&](const FinishedRun& run) {
+    const auto counted = [&](const EndedRun& run) {
         ++runs;
         return few_elections(run);
     };
@@ -186,7 +186,7 @@ std::string saved_scenario(const std::string& name) {
 
 TEST(Generators, MayHaveFaultsWithoutAnEffectButNotOnlySuch) {
     const std::string idle = "drop timeout_now from n1 to n2 for 1ms\nc1 put x 1 -> ok\n";
-    const auto is_never_idle = [](const FinishedRun& run) { return run.seed == 0 ? "" : "seen"; };
+    const auto is_never_idle = [](const EndedRun& run) { return run.seed == 0 ? "" : "seen"; };
     EXPECT_TRUE(holds_for_generated_scenarios(rc::gen::element(idle, std::string("wait 1s\n"))));
     EXPECT_NE(failure_with(rc::gen::just(idle), is_never_idle, "idle").find("seen"),
               std::string::npos);
@@ -216,7 +216,7 @@ TEST(Generators, ShrinkFailedPropertiesThemselvesAndKeepTheFailure) {
         return "nodes 4\nliveness off\n" +
                (value == 0 ? "restart n1\n" : "wait " + std::to_string(value) + "s\n");
     });
-    const auto is_short = [](const FinishedRun& run) {
+    const auto is_short = [](const EndedRun& run) {
         return run.figures.ended.us < 3'000'000 ? "" : "it is too long";
     };
     EXPECT_NE(failure_with(texts, is_short, "long").find("doesn't hold: it is too long"),

@@ -168,6 +168,14 @@ RC_GTEST_PROP(Fails, InsideAProperty, ()) {
     });
 }
 
+TEST(Fails, WithHugeValues) {
+    simulate({.seed = 1}, [](Cluster& cluster) {
+        for (const char letter : {'a', 'b', 'c', 'd'})
+            cluster.client().put("x", std::string(300'000, letter)).expect_ok();
+        ADD_FAILURE() << "after the puts";
+    });
+}
+
 TEST(Holds, IgnoresTheResult) {
     testing::holds_for_random_scenarios([](const auto&) {
         EXPECT_EQ(1, 2);

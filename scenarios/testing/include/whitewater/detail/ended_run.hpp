@@ -12,7 +12,7 @@ struct SimulatedTime {
     std::int64_t us = 0;
 };
 
-struct FinishedRun {
+struct EndedRun {
     struct Figures {
         SimulatedTime ended;
         std::uint64_t steps = 0;    // events that the simulator executed

@@ -8,9 +8,9 @@
 #include <string>
 
 namespace whitewater::testing {
-struct FinishedRun;
+struct EndedRun;
 // Judges a run that passed all checks of Whitewater. Returns what is wrong, or an empty string.
-using Property = std::function<std::string(const FinishedRun&)>;
+using Property = std::function<std::string(const EndedRun&)>;
 }  // namespace whitewater::testing
 
 namespace whitewater::test {
