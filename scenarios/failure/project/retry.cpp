@@ -188,10 +188,11 @@ RetryResult try_again(const KeptExample& example, const RetryRunner& runner) {
 }
 
 Finding undecided_regression(const std::string& folder, const std::string& reason) {
-    return make_finding(Verdict::undecided, "kept.undecided",
-                        fmt::format("can't tell whether {} is still fixed, because {}; keep a new "
-                                    "example in its place, or remove it",
-                                    folder, reason));
+    return make_finding(
+        Verdict::undecided, "kept.undecided",
+        fmt::format("can't tell whether {} is still fixed, because {}; fetch it, keep a new "
+                    "example in its place, or remove the folder",
+                    folder, reason));
 }
 
 std::optional<Finding> doubt_about(const KeptExample& example, const RetryResult& rerun) {

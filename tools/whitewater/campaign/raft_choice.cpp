@@ -92,12 +92,14 @@ bool names_saved_run(const Parsed& parsed) {
     return bytes && is_trace(bytes.value());
 }
 
-// Returns a text that changes with any file that git tracks in the folder, or "" without git.
+// Returns a text that changes with any file that git tracks in the folder, or "" without git. Of
+// the untracked files, which include our own output, only Python's count.
 std::string hash_of_tracked_files(const std::filesystem::path& folder) {
     std::uint64_t hash = 0;
-    for (const std::string& name : git_list(folder, "ls-files -z"))
-        if (const Result<Bytes> content = read_file(folder / name))
-            hash = hash_text(as_text(content.value()), hash_text(name, hash));
+    for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
+        for (const std::string& name : git_list(folder, files))
+            if (const Result<Bytes> content = read_file(folder / name))
+                hash ^= hash_text(as_text(content.value()), hash_text(name));
     return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
 }
 
@@ -110,6 +112,24 @@ std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const P
             !errors.empty())
             return errors;
     return {};
+}
+
+// A project's scenario is meant for the project's Raft, even if the command starts outside.
+std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
+    if (plants_bug(parsed) || names_saved_run(parsed)) return std::nullopt;
+    for (const std::filesystem::path file : parsed.files) {
+        if (std::error_code ignored; !std::filesystem::exists(file, ignored)) continue;
+        const auto found = scenarios::find_project(
+            std::filesystem::is_directory(file) ? file
+                                                : std::filesystem::absolute(file).parent_path());
+        if (!found) continue;
+        const Result<Project> project = scenarios::read_project(*found);
+        if (project && !raft_of(project.value()).is_empty())
+            return about(file, fmt::format("this belongs to {}; run the command in that folder, or "
+                                           "pass --no-project to test Whitewater's own Raft",
+                                           *found));
+    }
+    return std::nullopt;
 }
 
 }  // namespace
@@ -129,8 +149,12 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
     const bool insists = parsed.has("project");
     if (insists && parsed.has("no-project"))
         return {about("--project", "cannot be combined with --no-project")};
-    if (!insists && (parsed.has("no-project") || names_raft(parsed) || !scenarios::find_project()))
+    if (!insists && (parsed.has("no-project") || names_raft(parsed)))
         return read_simulation_options(parsed, options);
+    if (!insists && !scenarios::find_project()) {
+        if (const auto error = scenario_of_other_project(parsed)) return {*error};
+        return read_simulation_options(parsed, options);
+    }
     const Result<Project> found = project_here();
     if (!found) return found.errors();
     const Project& project = found.value();
@@ -147,6 +171,9 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
 
 std::vector<Diagnostic> read_options_over_project(const Project& project, Parsed parsed,
                                                   SimulationOptions& options) {
+    if (plants_bug(parsed) && !raft_of(project).is_empty())
+        return {about("--set",
+                      "only Whitewater's own Raft has mutations, and this tests the project's")};
     supply_option(parsed, "fail-on", project.fail_on.text);
     for (const auto& [name, value] : project.options)
         options.add_settings({fmt::format("option {}={}", name, value.text)});

@@ -49,13 +49,13 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
 
 def refuse_modules_of_change() -> None:
     """Ends a base that has imported the changed library, as an editable install makes it do."""
-    change, here = os.environ.get("WHITEWATER_CHANGE"), os.getcwd()
-    if change in (None, here):
+    change, copies = os.environ.get("WHITEWATER_CHANGE"), os.environ.get("WHITEWATER_COPIES")
+    if not os.getcwd().startswith(f"{copies}/"):
         return
     for name, module in list(sys.modules.items()):
         file = os.path.realpath(getattr(module, "__file__", None) or os.devnull)
         is_shared = name.partition(".")[0] == "whitewater" or "-packages/" in file
-        if file.startswith(f"{change}/") and not file.startswith(f"{here}/") and not is_shared:
+        if file.startswith(f"{change}/") and not file.startswith(f"{copies}/") and not is_shared:
             sys.exit(f"the older version has imported {file}, which belongs to the change; put the "
                      "library's folder into PYTHONPATH in whitewater.toml, as a relative path")
 

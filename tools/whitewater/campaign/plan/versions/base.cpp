@@ -228,6 +228,8 @@ class BaseOpener {
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
+        if (const std::string link = link_into(folder_, plan); !link.empty())
+            return mistake(fmt::format("its link {} leads to the change; make it relative", link));
         const ProjectCopy copy(plan, files.below, base_project.value().build.text,
                                ProjectCopy::Purpose::base);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
@@ -256,7 +258,8 @@ class BaseOpener {
 
     std::optional<Diagnostic> build(const ProjectCopy& copy) const {
         print_err("building {} in {}\n", use_.noun, copy.folder().string());
-        if (const BuildOutcome outcome = copy.build(); !outcome)
+        const std::string adapter = content_of(change_.file);
+        if (const BuildOutcome outcome = copy.build(variables_for_copy(folder_, copy)); !outcome)
             return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
                                        copy.folder().string(), outcome.places_text(),
                                        use_.way_out));
@@ -264,6 +267,14 @@ class BaseOpener {
         // has just overwritten it, and the test would never run the change.
         if (project_.build && !run_build(project_.build.text, folder_))
             return project_.build.mistake("this command failed");
+        // That doesn't help if they share object files, which now look up to date.
+        const std::string rebuilt = content_of(change_.file);
+        if (rebuilt != adapter &&
+            rebuilt == content_of(copy.folder() / fs::proximate(change_.file, folder_)))
+            return project_.build.mistake(
+                fmt::format("the change now has the code of {}, because this keeps files outside "
+                            "the project; delete them, and build inside it",
+                            use_.noun));
         return std::nullopt;
     }
 

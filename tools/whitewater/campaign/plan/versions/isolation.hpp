@@ -5,6 +5,7 @@
 #include <string>
 
 #include "tools/whitewater/adapters/guest/guest.hpp"
+#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
 
 namespace whitewater::tools {
 
@@ -12,9 +13,17 @@ namespace whitewater::tools {
 // repository. A build that asks git for the root would compile the change's files.
 void hide_repository_from_cache();
 
-// Tells the programs that start from now on where the changed sources are. Only an interpreter
-// knows what it has loaded, so the kit for Python checks that an older version has none of them.
+// Tells the programs that start from now on where the change and its copies are. Only an
+// interpreter knows what it has loaded, so the kit for Python checks that an older version has none
+// of them.
 void announce_change(const std::filesystem::path& folder);
+
+// Returns shell code that points each variable that names a path of the change, as CI_PROJECT_DIR
+// does, at that path in the copy, if the copy has it.
+std::string variables_for_copy(const std::filesystem::path& folder, const ProjectCopy& copy);
+
+// Returns a symbolic link among the files that leads into `folder`, or else an empty string.
+std::string link_into(const std::filesystem::path& folder, const CopyPlan& files);
 
 // Returns a shared library in `folder` that both versions would load, or else an empty string. That
 // happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.

@@ -159,8 +159,8 @@ bool ProjectCopy::is_whole() const {
     return fs::exists(entry_ / mark_of_whole_copy);
 }
 
-BuildOutcome ProjectCopy::build() const {
-    return run_build(preamble_of_build(entry_) + script_, folder());
+BuildOutcome ProjectCopy::build(const std::string& preamble) const {
+    return run_build(preamble + preamble_of_build(entry_) + script_, folder());
 }
 
 void ProjectCopy::mark_whole() const {

@@ -48,8 +48,8 @@ class ProjectCopy {
     std::filesystem::path folder() const { return top() / below_; }
 
     bool is_whole() const;
-    // Runs the script, which finds entry() in the variable WHITEWATER_COPY.
-    BuildOutcome build() const;
+    // Runs the script, which finds entry() in the variable WHITEWATER_COPY, after `preamble`.
+    BuildOutcome build(const std::string& preamble = "") const;
     void mark_whole() const;
 
   private:
