@@ -120,7 +120,7 @@ class PropertySearch::State {
     // Returns the result if the user wants another case or a saved one, and otherwise nullopt.
     std::optional<Objection> result_without_cases() {
         // A property of RapidCheck around simulate() would get the same report a hundred times.
-        if (searches_.failed.contains(place_) && test_.name.empty()) return Objection{};
+        if (test_.is_inside_property && searches_.failed.contains(place_)) return Objection{};
         const std::string& test = searches_.test.name;
         if (const auto folder = testing::folder_to_replay()) {
             const std::string name = folder->filename();

@@ -24,9 +24,7 @@ const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeat
 
 // Returns true if the adapter shows its log, but has never reported a commit.
 bool hides_commits(const Tally& tally) {
-    const auto commits = static_cast<std::size_t>(raft::Check::monotonic_commit);
-    return tally.checked && !tally.checked->test(commits) &&
-           tally.exemptions.contains("not_checked.monotonic_commit") &&
+    return tally.committed == 0 && tally.exemptions.contains("not_checked.monotonic_commit") &&
            !tally.exemptions.contains("not_checked.log_matching");
 }
 

@@ -38,6 +38,7 @@ void add_figures(const RunResult& result, Tally& tally) {
     const RunFigures& figures = result.figures;
     tally.operations += figures.operations;
     tally.answered += figures.answered;
+    tally.committed += figures.committed;
     if (figures.checked)
         tally.checked = tally.checked.value_or(raft::CheckSet{}) | *figures.checked;
     tally.worked.insert(figures.worked.begin(), figures.worked.end());

@@ -54,6 +54,7 @@ struct Tally {
     // The statistics of all runs together.
     std::uint64_t operations = 0;
     std::uint64_t answered = 0;
+    std::uint64_t committed = 0;  // entries
     std::optional<raft::CheckSet> checked;
     std::map<std::string, FeatureRequests> asked;
     std::set<std::string> worked;

@@ -91,8 +91,10 @@ class Replies(CheckTest):
 
     def test_some_command_has_the_right_reading(self) -> None:
         for text, option in [
-                (in_turn(PUT, {"op": "get", "response": {"value": "a"}}), "--field result=response.value"),
-                (in_turn(PUT | {"bucket": "u"}, {"op": "get", "bucket": "v"}), "--field group=bucket"),
+                (in_turn(PUT, {"op": "get", "response": {"value": "a"}}),
+                 "--field result=response.value"),
+                (in_turn(PUT | {"bucket": "u"}, {"op": "get", "bucket": "v"}),
+                 "--field group=bucket"),
                 (in_turn(PUT | {"size": 1, "ttl": 9}, {"op": "get", "value": "a"}),
                  "--ignore size --ignore ttl")]:
             self.expect(UNDECIDED, text, says=option)

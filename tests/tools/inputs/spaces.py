@@ -74,7 +74,8 @@ class Spaces(CheckTest):
     def test_the_message_names_the_cell_that_matters(self) -> None:
         text = table("put,y,b ", "get,y,b ", "put,x,c ", "put,x,a ", "get,x,a")
         self.expect(UNDECIDED, text, says='line 5 has "a "')
-        output = self.expect(UNDECIDED, [table("put,x,a"), table("put,y,b", "get,x,a ")], "--together")
+        output = self.expect(UNDECIDED, [table("put,x,a"), table("put,y,b", "get,x,a ")],
+                             "--together")
         self.assertRegex(output, r"line 3 of \S*1.log")
 
     def test_json_has_both_commands(self) -> None:

@@ -58,7 +58,8 @@ class Style:
         unit = self.units[operation["client"]]
         start = (1_700_000_000_000 + 100 * operation["at"]) * unit
         fields = {**operation, "start": start, "end": start + 10 * unit}
-        record = {self.names[ours]: fields[ours] for ours in ("client", "op", "key", "start", "end")}
+        record = {self.names[ours]: fields[ours]
+                  for ours in ("client", "op", "key", "start", "end")}
         reply, seen = {}, operation["seen"]
         if operation["op"] == "put":
             record["value"] = operation["value"]

@@ -220,7 +220,7 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
 std::vector<Diagnostic> open_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     if (std::exchange(options.has_opened_raft, true)) return {};
     if (options.project != nullptr) {
-        const std::vector<Diagnostic> errors = open_raft_of(*options.project, parsed, options);
+        std::vector<Diagnostic> errors = open_raft_of(*options.project, parsed, options);
         if (!errors.empty()) return errors;
         return mistakes_in(*options.project, /*kept=*/{}, run_options(options).guest);
     }

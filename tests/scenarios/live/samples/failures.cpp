@@ -155,7 +155,8 @@ TEST(Fails, WithTwoDraws) {
         const int first = *rc::gen::resize(100, rc::gen::inRange(0, 1'000));
         const auto rest = *rc::gen::resize(30, rc::gen::arbitrary<std::vector<std::uint8_t>>());
         std::cout << "body " << first << " " << rc::toString(rest) << "\n";
-        RC_PRE(std::getenv("DISCARD") == nullptr);
+        const bool is_wanted = std::getenv("DISCARD") == nullptr;
+        RC_PRE(is_wanted);
         cluster.run_for(first * 1ms);
         EXPECT_TRUE(first < 100 || rest.size() < 3);
     });

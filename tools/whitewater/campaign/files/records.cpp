@@ -260,6 +260,7 @@ std::string to_json(const RunRecord& record) {
     if (!result.known.empty()) json["known"] = true;
     json["simulated_us"] = result.figures.ended.us;
     json["answered"] = result.figures.answered;
+    json["committed"] = result.figures.committed;
     write_run_coverage(result, json);
     if (record.has_feature_sample) json["watched"] = true;
     if (!record.faults.empty()) json["faults"] = record.faults;
@@ -295,6 +296,7 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
             result.exemptions = {{"known", "a finding", "it is known"}};
         result.figures.ended = Time{} + duration_in(json.at("simulated_us"));
         result.figures.answered = count_in(json.at("answered"));
+        result.figures.committed = count_in(json.value("committed", 0U));
         read_run_coverage(json, result);
         record.has_feature_sample = json.value("watched", false);
         record.faults = json.value("faults", std::vector<std::string>());

@@ -76,6 +76,7 @@ struct RunningTest {
     std::string rapidcheck_params{};  // that give the same cases again
     std::string wanted_case{};        // the id() of the only case to run, if any
     bool shrinks = true;
+    bool is_inside_property = false;             // of RapidCheck
     Objection (*current_exception)() = nullptr;  // may be called only in a catch block
 };
 

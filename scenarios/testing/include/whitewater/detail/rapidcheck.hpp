@@ -133,6 +133,8 @@ inline Objection search_with_rapidcheck(RunningTest test, Cases cases,
     test.rapidcheck_params = configToMinimalString(rc::detail::configuration());
     if (!config.reproduce.empty()) test.wanted_case = config.reproduce.begin()->first;
     test.shrinks = !config.testParams.disableShrinking;
+    test.is_inside_property =
+        ShrunkValues::Current::value() != rc::gen::detail::param::CurrentHandler::defaultValue();
     test.current_exception = current_exception;
     PropertySearch search(std::move(test), std::move(cases));
     if (!search.wants_cases()) return search.conclude({});
