@@ -21,7 +21,6 @@ endif()
 find_package(fmt REQUIRED)
 include(tools/cmake/compiler.cmake)
 include(tools/cmake/units.cmake)
-include(tools/cmake/moved_headers.cmake)
 include(tools/cmake/openings.cmake)
 
 # Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
@@ -45,9 +44,6 @@ function(whitewater_layer name)
 endfunction()
 
 whitewater_layer(base FOLDER sim/base LINKS fmt::fmt)
-if(NOT PROJECT_IS_TOP_LEVEL)
-  target_include_directories(whitewater_base INTERFACE ${PROJECT_BINARY_DIR}/moved)
-endif()
 whitewater_layer(sim FOLDER sim WITHOUT sim/base sim/trace LINKS whitewater::base)
 whitewater_layer(raft FOLDER raft LINKS whitewater::base)
 whitewater_layer(linearizability FOLDER kv/linearizability LINKS whitewater::base)

@@ -76,7 +76,6 @@ whitewater_test(source)
 # These tests read every source of the project, so optimizing them saves more time than it takes.
 target_compile_options(source_tests PRIVATE -O1)
 set_target_properties(source_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-whitewater_test(stored WITHOUT 595007a6 4a4375fc LINKS whitewater::language)
 whitewater_test(sim LINKS world_harness whitewater::sim whitewater::trace)
 whitewater_test(raft/guest WITHOUT hostile LINKS ${bugs} whitewater::scenarios)
 whitewater_test(raft WITHOUT guest LINKS raft_harness whitewater::raft)

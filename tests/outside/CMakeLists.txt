@@ -31,9 +31,6 @@ endif()
 
 enable_testing()
 if(WAY STREQUAL everything)
-  add_executable(outside simulation.cpp)
-  target_link_libraries(outside PRIVATE whitewater::scenarios whitewater::trace)
-
   # Scenarios as GoogleTest tests, for this project's own Raft: an adapter in C.
   enable_language(C)
   find_package(GTest REQUIRED)
@@ -53,5 +50,5 @@ if(WAY STREQUAL everything)
 else()
   add_executable(outside linearizability.cpp)
   target_link_libraries(outside PRIVATE whitewater::linearizability)
+  add_test(NAME outside COMMAND outside)
 endif()
-add_test(NAME outside COMMAND outside)

@@ -1,15 +1,13 @@
-// Judges the history of a store, and that of a counter which this project defines itself.
+// Judges the history of a counter, which this project defines itself.
 #include <cstdio>
 #include <string>
 
 // A name that many projects use. Whitewater's headers must neither use this macro nor replace it.
 #define CHECK(condition) ((condition) || complain(#condition))
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/models/model_checker.hpp"
 
 namespace lin = whitewater::linearizability;
-using whitewater::OperationId;
 
 namespace {
 
@@ -30,17 +28,6 @@ struct Counter {
     }
 };
 
-bool finds_a_stale_read() {
-    lin::History history;
-    history.invoke(OperationId{1}, whitewater::client(1), lin::Request::put("x", "1"));
-    history.complete(OperationId{1}, lin::Response::done());
-    history.invoke(OperationId{2}, whitewater::client(2), lin::Request::get("x"));
-    history.complete(OperationId{2}, lin::Response::read({}));
-    const lin::Verdict verdict = lin::check(history);
-    if (verdict.violation) std::printf("%s\n", verdict.violation->sentence.c_str());
-    return verdict.judgement == lin::Judgement::not_linearizable;
-}
-
 bool judges_a_counter() {
     const std::vector<lin::ModelOperation<Counter>> good = {{"", 2, 0, 3}, {"", 1, 1, 2}};
     const std::vector<lin::ModelOperation<Counter>> bad = {{"", 2, 0, 1}, {"", 1, 2, 3}};
@@ -51,5 +38,5 @@ bool judges_a_counter() {
 }  // namespace
 
 int main() {
-    return CHECK(finds_a_stale_read()) && CHECK(judges_a_counter()) ? 0 : 1;
+    return CHECK(judges_a_counter()) ? 0 : 1;
 }

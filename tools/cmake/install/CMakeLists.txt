@@ -1,6 +1,9 @@
 # What is installed, and the Debian package of it. tools/package builds the package and an archive.
 #
-# Other projects then call find_package(whitewater) and link whitewater::scenarios or another layer.
+# Other projects then call find_package(whitewater) and link whitewater::testing, or
+# whitewater::linearizability for the model checker. Only the headers that the manual shows are
+# installed, with those that they include.
+#
 # The linearizability checker is useful without the simulator, so it can be installed alone:
 #   cmake --install build/release --component linearizability
 include(CMakePackageConfigHelpers)
@@ -18,7 +21,6 @@ function(install_targets component export)
 endfunction()
 
 install(CODE "set(root [[${PROJECT_SOURCE_DIR}]])" ALL_COMPONENTS)
-install(CODE "set(moved [[${PROJECT_BINARY_DIR}/moved]])" ALL_COMPONENTS)
 install(SCRIPT files.cmake ALL_COMPONENTS)
 function(install_folder component folder pattern destination)
   install(CODE "install_files(${folder} [[${pattern}]] ${destination} ${ARGN})"
@@ -27,8 +29,8 @@ endfunction()
 
 # The linearizability checker
 install_targets(linearizability checker whitewater_linearizability whitewater_base)
-set(checker_headers "^(kv/linearizability|sim/base)/")
-install(CODE "install_headers([[${checker_headers}]] ^$)" COMPONENT linearizability)
+install(CODE "install_headers(kv/linearizability/models/model_checker.hpp)"
+  COMPONENT linearizability)
 # Programs that were written against a release keep working with all later ones.
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/whitewater-config-version.cmake
   COMPATIBILITY AnyNewerVersion)
@@ -40,7 +42,8 @@ install(FILES whitewater-config.cmake
 install_targets(simulator simulator whitewater_sim whitewater_trace whitewater_raft whitewater_kv
   whitewater_language whitewater_bugs whitewater_scenarios whitewater_shrink whitewater_swarm
   whitewater_failure whitewater_programs whitewater_testing whitewater_budgets whitewater)
-install(CODE "install_headers(. [[${checker_headers}]])" COMPONENT simulator)
+install(CODE "install_headers(raft/guest/whitewater.h scenarios/testing/googletest.hpp
+  scenarios/testing/rapidcheck.hpp)" COMPONENT simulator)
 install_folder(simulator scenarios/testing/include [[\.hpp$]] include)
 if(TARGET whitewater-server)
   add_dependencies(whitewater_installed whitewater-server)
