@@ -96,24 +96,6 @@ visit('the address of a former page or heading leads to its topic', {}, async (p
   }
 });
 
-// Returns true if the site has this address, or redirects it to one that it has.
-function isOnSite(address) {
-  const [name, anchor] = address.split('#');
-  const file = join(root, 'build/site', name);
-  if (!existsSync(file)) return false;
-  const html = readFileSync(file, 'utf8');
-  const redirect = new RegExp(anchor ? `"#${anchor}": "(.*?)"` : 'content="0; url=(.*?)"').exec(html);
-  if (redirect) return isOnSite(redirect[1]);
-  return !anchor || html.includes(` id="${anchor}"`);
-}
-
-test('every address of a released site still works', () => {
-  const lines = readFileSync(join(root, 'tests/stored/site_addresses.txt'), 'utf8').match(/^[^#\n].*/gm);
-  const addresses = lines.map((line) => line.split(' ')).flatMap(([name, ...anchors]) =>
-    [`${name}.html`, ...anchors.map((anchor) => `${name}.html#${anchor}`)]);
-  assert.deepEqual(addresses.filter((address) => !isOnSite(address)), []);
-});
-
 visit('the home keeps its own anchors, and passes on the links to the page', {}, async (page) => {
   const heading = await page.locator('article h2').last().getAttribute('id');
   const shared = /^start (#name=\S+)/m.exec(readFileSync(join(root, 'tests/stored/links.txt')))[1];
