@@ -96,7 +96,6 @@ struct Host {
     std::uint64_t incarnation = 0;
     Bytes farewell;  // of the running process; empty: none
     std::uint8_t farewell_kind = 0;
-    Seq replaced_at = 0;  // stays 0; only kept for programs that name it
     bool is_up = false;
     bool is_paused = false;
     bool has_lost_power = false;  // in its last crash; otherwise, its kernel still answers

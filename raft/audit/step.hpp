@@ -107,13 +107,6 @@ struct Rule {
             fail(variant, std::string(otherwise) + ": " + details());
     }
     [[noreturn]] void fail(std::string_view variant, std::string_view what) const;
-
-    // These only keep old programs working.
-    template <class Condition>
-    void require(const Condition& holds, std::string_view otherwise) const {
-        require(holds, "", otherwise);
-    }
-    [[noreturn]] void fail(std::string_view what) const { fail("", what); }
 };
 
 // Returns details for Rule::require: "it should be 4, but was 3".

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "raft/consensus.hpp"
-#include "raft/guest/compat/old_names.hpp"
 #include "raft/guest/disk_files.hpp"
 #include "raft/guest/whitewater.h"
 

@@ -53,9 +53,6 @@ class Observer {
 
     // Reports a new configuration, which is from `entry`.
     void configuration(const ww_status& status, EntryId entry);
-    // Returns false if the match indexes show that the last reported voters can't commit `index`.
-    // Only older programs call it.
-    bool could_commit(const ww_status& status, Index index) const;
     // Returns true if it has reported that its last configuration is committed.
     bool is_settled() const { return commit_ >= configured_.index; }
 

@@ -4,8 +4,6 @@
 #include <cstdint>
 #include <initializer_list>
 
-#include "raft/judge/compat/old_names.hpp"
-
 namespace whitewater::raft {
 
 enum class FindingFact : std::uint8_t;  // table.hpp lists them

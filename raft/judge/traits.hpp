@@ -39,10 +39,6 @@ class TermNotation {
 // Returns "194", or "(3, n2)" if the innermost TermNotation has paired terms.
 std::string term_text(Term term);
 
-// Only for programs written against earlier versions. Returns the text with "term (3, n2)" in place
-// of "term 194" if terms are pairs.
-std::string in_terms_of(const Traits& traits, std::string text);
-
 }  // namespace whitewater::raft
 
 // Formats a Term as term_text() does. So a sentence must get the Term, and not its `value`.

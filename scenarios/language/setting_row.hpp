@@ -10,7 +10,6 @@
 #include <variant>
 #include <vector>
 
-#include "scenarios/language/compat/read_mode.hpp"
 #include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/fault.hpp"
@@ -54,7 +53,7 @@ struct MustViolate {
     std::string property;
     std::vector<std::string> alternatives;
     std::uint64_t seeds = 0;
-    Spot at;  // a released name
+    Spot at;
 
     friend bool operator==(const MustViolate&, const MustViolate&) = default;
 };

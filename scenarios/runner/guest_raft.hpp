@@ -74,8 +74,6 @@ class GuestRaft {
     // feature that it lacks. Returns a sentence for each need that affects all runs. run() does
     // this itself if RunOptions::guest is set, and then also lists the exemptions.
     std::set<std::string> fit(Scenario& scenario) const;
-    // Calls drop_mutation() and fit().
-    std::set<std::string> adapt(Scenario& scenario) const;
 
   private:
     std::vector<std::string> values_in(const Setup& setup) const;

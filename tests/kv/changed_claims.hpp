@@ -311,14 +311,6 @@ inline std::vector<Claim> changed(const VerdictClaim& claim) {
         .by([](auto& c) { c.verdict.pop_back(); })
         .all();
 }
-inline std::vector<Claim> changed(const ServerStatesClaim& claim) {
-    return Changed(claim)
-        .by([](auto& c) { c.seq -= 1; })
-        .by([](auto& c) { c.states += "!"; })
-        .by([](auto& c) { c.states.erase(0, 1); })
-        .by([](auto& c) { c.states.clear(); })
-        .all();
-}
 inline std::vector<Claim> changed(const UnfinishedLoadClaim& claim) {
     return Changed(claim)
         .by([](auto& c) { c.seq -= 1; })

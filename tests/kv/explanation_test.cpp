@@ -169,17 +169,6 @@ TEST(Explanation, NamesTheChecksEntriesAndServersOfItsSteps) {
     EXPECT_TRUE(summary_of("lost_write").contains("durability entry 2 (term 1)"));
 }
 
-TEST(Explanation, StillSpellsOutShortNamesForOldPrograms) {
-    EXPECT_EQ(with_entry_names("It lacked entry 2^1, and its log ended with 1^1."),
-              "It lacked entry 2 (term 1), and its log ended with entry 1 (term 1).");
-    EXPECT_EQ(with_entry_names("n1 removed entries 7^3 to 9^4 and 10^4"),
-              "n1 removed entries 7 (term 3) to 9 (term 4) and entry 10 (term 4)");
-    EXPECT_EQ(with_entry_names("3^ and ^4 and 12"), "3^ and ^4 and 12");
-    const raft::EntryId entry{raft::Term{1}, raft::Index{2}};
-    EXPECT_TRUE(mentions("without entry 2^1, a write", entry));
-    EXPECT_FALSE(mentions("without entry 12^1 or 2^12", entry));
-}
-
 TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
     std::set<std::size_t> kinds;
     for (const CheckedRun& run : runs()) {
@@ -197,18 +186,8 @@ TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
     }
     // tests/scenarios checks the kinds that only runs with planted bugs have.
     constexpr std::size_t only_with_bugs = 12;
-    constexpr std::size_t only_of_old_programs = 1;
-    EXPECT_EQ(kinds.size() + only_with_bugs + only_of_old_programs, std::variant_size_v<Claim>)
+    EXPECT_EQ(kinds.size() + only_with_bugs, std::variant_size_v<Claim>)
         << "a kind of claim was never made";
-}
-
-TEST(ClaimChecker, StillChecksTheServerStatesThatOldProgramsClaim) {
-    const Trace trace = recorded("crashed_leader");
-    ClaimChecker checker(trace);
-    const ServerStatesClaim claim{trace.records.size(), last_states};
-    EXPECT_EQ(checker.problem(Claim{claim}), std::nullopt);
-    for (const Claim& altered : changed(claim))
-        EXPECT_TRUE(checker.problem(altered).has_value()) << words_of(altered);
 }
 
 TEST(ClaimChecker, RefutesThatNoClientNoticedIfOneDid) {

@@ -21,7 +21,6 @@ Findings boolean_parameters(const SourceFile& file);
 
 // Names that stand for two types at namespace scope, even in different or unnamed namespaces. The
 // program, the server, and the page's engine count as one whole, and the kit for C++ as another.
-// Folders named compat/ don't count.
 Findings shared_type_names(const std::vector<SourceFile>& files);
 
 // Lines over 100 columns, functions over 70 lines, and files over 400 lines. Comments and blank

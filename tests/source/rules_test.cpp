@@ -294,7 +294,7 @@ TEST(TypeNames, MayRecurWhereNoTypeJoinsANamespace) {
 TEST(TypeNames, AreComparedWithinOneProgram) {
     const std::string vote = "struct Vote {};";
     EXPECT_NE(clashes_with_vote(vote, "tools/server/a.cpp"), "");
-    for (const char* path : {"kv/compat/a.hpp", "tests/kv/a.cpp", "tools/kits/cpp/a.hpp"})
+    for (const char* path : {"tests/kv/a.cpp", "tools/kits/cpp/a.hpp"})
         EXPECT_EQ(clashes_with_vote(vote, path), "") << path;
     EXPECT_EQ(
         shared_type_names({{"tools/kits/cpp/a.hpp", vote}, {"tools/kits/cpp/b.hpp", vote}}).size(),

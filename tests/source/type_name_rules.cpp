@@ -146,7 +146,7 @@ class TypeFinder {
 // doesn't apply. The kit for C++ is compiled into users' adapters, apart from the rest. The
 // names of <whitewater/test.hpp> are for users' tests, which see no other type of ours.
 std::string_view program_of(std::string_view path) {
-    if (!is_cpp(path) || path.find("/compat/") != std::string_view::npos) return "";
+    if (!is_cpp(path)) return "";
     if (path.starts_with("tools/kits/cpp/")) return "kit";
     if (path.ends_with("/whitewater/test.hpp")) return "test";
     for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/", "tools/whitewater/",

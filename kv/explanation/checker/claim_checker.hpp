@@ -60,7 +60,6 @@ class ClaimChecker {
     bool holds(const ContradictionClaim& claim);
     bool holds(const UnnoticedClaim& claim);
     bool holds(const VerdictClaim& claim) const;
-    bool holds(const ServerStatesClaim& claim) const;
     bool holds(const UnfinishedLoadClaim& claim) const;
     bool holds(const ScenarioStepClaim& claim) const;
     bool holds(const TrafficClaim& claim) const;

@@ -47,20 +47,4 @@ bool ClaimChecker::holds(const UnfinishedLoadClaim& claim) const {
     return answered == claim.answered && last == claim.last_answer && before == claim.before;
 }
 
-// Only programs written against earlier versions make this claim.
-bool ClaimChecker::holds(const ServerStatesClaim& claim) const {
-    std::string states;
-    for (const NodeId server : servers()) {
-        const auto of = [&](Field field) { return fact(server, field, claim.seq); };
-        states += (states.empty() ? "" : "; ") + name_of(server);
-        states +=
-            of(Field::up) == 0
-                ? " down"
-                : fmt::format(" {} in term {} (log {}, committed {}, applied {})",
-                              name_of(static_cast<raft::Role>(of(Field::role))), of(Field::term),
-                              of(Field::last), of(Field::committed), of(Field::applied));
-    }
-    return claim.seq == trace_.records.size() && claim.states == states;
-}
-
 }  // namespace whitewater::kv

@@ -57,6 +57,19 @@ std::string confirmations(const RepliesClaim& claim) {
     return text;
 }
 
+// Returns a clause that states the commit index, or "" for index 0, which may be wrong. libraft
+// starts with commit index 1, but a trace has only the commits that follow.
+std::string commit_clause(raft::Index committed) {
+    if (committed == raft::Index{}) return {};
+    return fmt::format(", and its commit index was {}", committed.value);
+}
+
+std::string vote_clause(const KnowledgeClaim& claim) {
+    if (claim.role == raft::Role::leader) return {};
+    if (claim.vote == nobody) return ", with no vote";
+    return ", with a vote for " + (claim.vote == claim.node ? "itself" : name_of(claim.vote));
+}
+
 }  // namespace
 
 std::string log_phrase(const std::vector<KnowledgeClaim::Run>& log) {
@@ -119,6 +132,31 @@ std::string sentence(const FailedSyncClaim& claim) {
 std::string sentence(const RefusedStartClaim& claim) {
     return fmt::format("{} refused to start{}.", name_of(claim.node),
                        claim.reason.empty() ? "" : ": " + claim.reason);
+}
+
+// Describes a server's role, vote, log, snapshot, and members just before it acted, so that a
+// reader can judge the action.
+std::string sentence(const KnowledgeClaim& claim) {
+    const std::string node = name_of(claim.node);
+    const std::string role = claim.role == raft::Role::leader
+                                 ? "the leader of"
+                                 : fmt::format("a {} in", spaced(raft::name_of(claim.role)));
+    const std::string vote = vote_clause(claim);
+    // The state is the one after the event `claim.at`, which is the action or an earlier event.
+    const std::string opening = claim.at == claim.seq ? "At that point, " + node + " was"
+                                                      : "Until then, " + node + " had been";
+    std::string text = fmt::format("{} {} term {}{}. Its log {}", opening, role, claim.term.value,
+                                   vote, log_phrase(claim.log));
+    if (!claim.log.empty()) {
+        const bool is_durable = claim.durable == claim.log.back().last.index;
+        text +=
+            is_durable ? ", all durable" : fmt::format(", durable up to {}", claim.durable.value);
+    }
+    text += commit_clause(claim.committed) + ".";
+    if (claim.snapshot != raft::Index{})
+        text += fmt::format(" Its snapshot reached up to entry {}.", claim.snapshot.value);
+    if (!claim.members.empty()) text += fmt::format(" Its members were \"{}\".", claim.members);
+    return text;
 }
 
 }  // namespace whitewater::kv

@@ -303,13 +303,6 @@ struct VerdictClaim {
     std::string verdict;
 };
 
-// The states of the servers, as a failed step lists them. Only programs written against earlier
-// versions make this claim.
-struct ServerStatesClaim {
-    sim::Seq seq = 0;
-    std::string states;
-};
-
 // The scenario waited for a load to finish, but not as long as the load was supposed to run. No
 // step stopped the load earlier.
 struct UnfinishedLoadClaim {
@@ -330,9 +323,9 @@ using Claim = std::variant<
     CopiesClaim, UnsyncedAckClaim, TriggerClaim, MissingEntryClaim, LostEntryClaim, BeliefClaim,
     DeposedClaim, UnconfirmedLeaderClaim, PrecedesClaim, FateClaim, ViolationClaim,
     ContradictionClaim, RemainingCopiesClaim, UnnoticedClaim, VerdictClaim, UnfinishedLoadClaim,
-    ServerStatesClaim, RepeatedExecutionClaim, NoCommitInTermClaim, OldTermCommitClaim, RetryClaim,
-    ScenarioStepClaim, TrafficClaim, KnowledgeClaim, MessageClaim, VoteClaim, RepliesClaim,
-    FailedSyncClaim, RefusedStartClaim, WaitClaim>;
+    RepeatedExecutionClaim, NoCommitInTermClaim, OldTermCommitClaim, RetryClaim, ScenarioStepClaim,
+    TrafficClaim, KnowledgeClaim, MessageClaim, VoteClaim, RepliesClaim, FailedSyncClaim,
+    RefusedStartClaim, WaitClaim>;
 
 // Returns the event that the claim is about, followed by the other events that it names.
 std::vector<sim::Seq> events_of(const Claim& claim);

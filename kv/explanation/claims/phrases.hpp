@@ -48,9 +48,4 @@ std::string share_of(NodeSet nodes, const raft::Configuration& members);
 // on at 1, term 1)". The arguments are the fields of ww_message, and 0 if they weren't reported.
 std::string rejection_phrase(std::uint64_t index, std::uint64_t prev_index, raft::Term prev_term);
 
-// Only for programs written against earlier versions, whose checkers wrote "2^1" for entry 2 of
-// term 1. These return the sentence with such names spelled out, and whether it names the entry.
-std::string with_entry_names(std::string_view sentence);
-bool mentions(std::string_view sentence, raft::EntryId entry);
-
 }  // namespace whitewater::kv

@@ -63,7 +63,6 @@ std::string sentence(const TriggerClaim& claim);
 std::string sentence(const ContradictionClaim& claim);
 std::string sentence(const UnnoticedClaim& claim);
 std::string sentence(const VerdictClaim& claim);
-std::string sentence(const ServerStatesClaim& claim);
 std::string sentence(const UnfinishedLoadClaim& claim);
 
 }  // namespace whitewater::kv

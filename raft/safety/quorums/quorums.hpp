@@ -1,7 +1,6 @@
 // How many servers a Raft needs to elect a leader and to commit an entry.
 #pragma once
 
-#include <array>
 #include <cstdint>
 #include <vector>
 
@@ -39,16 +38,8 @@ class Quorums {
     // Returns true if these votes are as many as the Raft says that it needs.
     bool can_elect(NodeSet votes, const Configuration& members) const;
 
-    // These three only keep programs for earlier releases compiling. They have no effect on the
-    // other functions.
-    void committed_by(NodeSet holders, const Configuration& members);
-    void elected_by(NodeSet /*votes*/, const Configuration& /*members*/) {}
-    // Returns the fewest copies that committed_by() got for this many voters; 0: it got none.
-    std::uint32_t fewest_copies(std::uint32_t voters) const { return fewest_copies_[voters]; }
-
   private:
     QuorumSizes declared_;
-    std::array<std::uint32_t, max_nodes + 1> fewest_copies_{};
 };
 
 }  // namespace whitewater::raft

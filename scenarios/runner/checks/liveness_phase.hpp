@@ -54,9 +54,6 @@ class LivenessPhase {
     bool is_over() const;
     // The phase has failed if it is not over by this time.
     Time deadline() const { return limit_.deadline(); }
-    // Returns true if a failure to recover would not count against any Raft. It remains only for
-    // programs written against an earlier release.
-    bool is_excused() const;
     // Returns a finding that says what the cluster has not achieved. Call it at the deadline.
     Finding failure() const;
     // Returns how long the cluster took to recover. REQUIRES: is_over().

@@ -26,8 +26,6 @@ std::string void_reason(const sim::Trace& trace);
 void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list);
 void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list);
 
-// Returns an indented line for a report, or "" if `reason` is empty. Only older programs call it.
-std::string void_line(const std::string& reason);
 // Returns the void checks as a JSON list of {"check", "reason"}.
 nlohmann::ordered_json void_json(const std::string& reason);
 

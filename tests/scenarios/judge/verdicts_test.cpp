@@ -126,13 +126,17 @@ TEST(Verdicts, EndlessElectionsAreAdviceOnlyInASlowSetup) {
         kv::Cluster cluster(cluster_settings(setup, 1));
         Administrator administrator(cluster);
         const LivenessPhase phase(setup, cluster, administrator, 1);
-        EXPECT_FALSE(phase.is_excused());
+        const auto is_excused = [&phase] {
+            const Finding failure = phase.failure();
+            return raft::row_for(failure.id, failure.facts) != nullptr;
+        };
+        EXPECT_FALSE(is_excused());
         for (; cluster.elections() < 10; cluster.step())
             if (const auto leader = cluster.leader(cluster.servers())) {
                 cluster.world().inject(sim::OnMachines{NodeSet::of(*leader), Crash{}});
                 cluster.world().inject(sim::OnMachines{NodeSet::of(*leader), Restart{}});
             }
-        EXPECT_EQ(phase.is_excused(), latency != "1ms");
+        EXPECT_EQ(is_excused(), latency != "1ms");
     }
 }
 

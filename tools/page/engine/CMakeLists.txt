@@ -40,12 +40,12 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
   ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
   ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/verdict/*.cpp)
 list(FILTER sources EXCLUDE REGEX
-  "/(compat|raft/guest|runner/folder|linearizability/readers)/")
+  "/(raft/guest|runner/folder|linearizability/readers)/")
 list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
 list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp
   ${root}/sim/disk/damage.cpp ${root}/sim/world_streams.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/kv/compat/state_sentences.cpp ${root}/tools/whitewater/report/replay_report.cpp)
+  ${root}/tools/whitewater/report/replay_report.cpp)
 # The words for events, their reasons, and the exports.
 list(APPEND sources ${root}/tools/whitewater/recordings/traces/event_filter.cpp)
 foreach(name event_formatter events/event_phrases message_words words

@@ -311,12 +311,11 @@ TEST(CommittedMembers, AreWhatARequestWantedOrAStepTowardsIt) {
     EXPECT_EQ(failures({}, Configuration(two, NodeSet::of(n3))), "members_as_requested.learner ");
 }
 
-TEST(PairedTerms, ArePrintedAsPairsButNotInAClientsValue) {
-    const std::string text = R"(in term 194, entry 1 (term 0) put "term 194")";
-    EXPECT_EQ(in_terms_of({}, text), text);
-    EXPECT_EQ(in_terms_of({.has_paired_terms = true}, text),
-              R"(in term (3, n2), entry 1 (term 0) put "term 194")");
-    EXPECT_EQ(in_terms_of({.has_paired_terms = true}, "in term 192"), "in term 3");
+TEST(PairedTerms, ArePrintedAsPairs) {
+    EXPECT_EQ(term_text(Term{194}), "194");
+    const TermNotation notation({.has_paired_terms = true});
+    EXPECT_EQ(term_text(Term{194}), "(3, n2)");
+    EXPECT_EQ(term_text(Term{192}), "3");
 }
 
 }  // namespace
