@@ -53,7 +53,7 @@ struct MustViolate {
     std::string property;
     std::vector<std::string> alternatives;
     std::uint64_t seeds = 0;
-    Spot at;
+    Spot at;  // a released name
 
     friend bool operator==(const MustViolate&, const MustViolate&) = default;
 };

@@ -48,7 +48,7 @@ struct KnowledgeClaim {
 
     sim::Seq seq = 0;  // the event at which the server acted
     // The other fields hold the state after this event.
-    sim::Seq at = 0;
+    sim::Seq at = 0;  // a released name
     NodeId node;
     raft::Role role{};
     raft::Term term;

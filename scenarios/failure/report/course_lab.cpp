@@ -8,7 +8,7 @@
 #include <sstream>
 #include <string_view>
 
-#include "scenarios/failure/saved_lab_title.hpp"
+#include "scenarios/failure/report/saved_lab_title.hpp"
 #include "scenarios/runner/faults/counts.hpp"
 #include "scenarios/runner/findings.hpp"
 

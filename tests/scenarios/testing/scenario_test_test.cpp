@@ -62,7 +62,7 @@ TEST(ScenarioParts, TakeTheirShareOfEveryHundredSeeds) {
 
 TEST(ScenarioParts, NameMistakes) {
     const auto mistake = [](const std::string& source) {
-        return tests_of(source, {}).back().body().message;
+        return tests_of(source, {}).front().body().message;
     };
     EXPECT_NE(mistake("missing.scenario").find("no file missing.scenario"), std::string::npos);
     EXPECT_NE(mistake("nodes 3\nawait lieder within 5s\n").find(":2:"), std::string::npos);

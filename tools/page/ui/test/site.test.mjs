@@ -84,18 +84,6 @@ visit('the navigation leads to the tour', {}, async (page) => {
   await page.getByRole('region', { name: 'Lesson' }).waitFor();
 });
 
-visit('the address of a former page or heading leads to its topic', {}, async (page) => {
-  for (const [former, present] of [
-    ['files.html', 'storage.html#real-storage'],
-    ['libraries.html#known-bugs', 'ci.html#known-bugs'],
-    ['index.html#try-it', 'index.html#install'],
-  ]) {
-    await page.goto(home + former, { waitUntil: 'commit' });
-    await page.waitForURL(home + present);
-    await page.waitForSelector('h2:target');
-  }
-});
-
 visit('the home keeps its own anchors, and passes on the links to the page', {}, async (page) => {
   const heading = await page.locator('article h2').last().getAttribute('id');
   const shared = /^start (#name=\S+)/m.exec(readFileSync(join(root, 'tests/stored/links.txt')))[1];

@@ -3,7 +3,7 @@
 
 #include <stdexcept>
 
-#include "scenarios/failure/saved_lab_title.hpp"
+#include "scenarios/failure/report/saved_lab_title.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/runner/judge/subcase.hpp"
 #include "tools/whitewater/campaign/files/json_input.hpp"
