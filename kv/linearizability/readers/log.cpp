@@ -17,6 +17,14 @@ bool is_known_operation(std::string_view f) {
     return std::find(known.begin(), known.end(), f) != known.end();
 }
 
+bool is_put(std::string_view f) {
+    return f == "put" || f == "write" || f == "w";
+}
+
+bool is_remove(std::string_view f) {
+    return f == "delete" || f == "remove" || f == "del";
+}
+
 bool is_read_operation(std::string_view f) {
     return f == "read" || f == "get" || f == "r" || f == "dequeue" || f == "pop";
 }

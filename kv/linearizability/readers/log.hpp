@@ -34,6 +34,8 @@ bool is_known_operation(std::string_view f);
 
 // Returns true if the answer to this operation is one value.
 bool is_read_operation(std::string_view f);
+bool is_put(std::string_view f);
+bool is_remove(std::string_view f);
 
 // How an operation ended: it happened, it did not happen, or nobody knows.
 enum class Ending : std::uint8_t { ok, fail, info };

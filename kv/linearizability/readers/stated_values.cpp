@@ -7,8 +7,7 @@ namespace whitewater::linearizability {
 namespace {
 
 bool writes_without_condition(std::string_view f) {
-    return f == "put" || f == "write" || f == "w" || f == "append" || f == "delete" ||
-           f == "remove" || f == "del";
+    return is_put(f) || f == "append" || is_remove(f);
 }
 
 // Returns true for a reply that repeats the request, or only says "OK".

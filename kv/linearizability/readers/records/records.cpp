@@ -29,10 +29,6 @@ bool is_time_of_answer(const Datum* end) {
     return is_given(end) && end->integer != std::numeric_limits<std::int64_t>::max();
 }
 
-bool is_put(std::string_view f) {
-    return f == "put" || f == "write" || f == "w";
-}
-
 // Returns the name of a field that holds a list of records, or "".
 std::string_view list_of_records_in(const Datum& map) {
     for (std::size_t i = 0; i + 1 < map.items.size(); i += 2) {
@@ -267,8 +263,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
 // Sets the type of `end`, which is `ok` if the record has such an outcome beside its error. The
 // error may be an answer: that the key is missing, or that a cas has found another value.
 void RecordReader::take_error(const Datum& error, LoggedEvent& end) {
-    const bool is_remove = end.f == "delete" || end.f == "remove" || end.f == "del";
-    const bool may_miss = is_read_operation(end.f) || end.f == "cas" || is_remove;
+    const bool may_miss = is_read_operation(end.f) || end.f == "cas" || is_remove(end.f);
     const bool may_be_answer = may_miss || end.type == EventType::ok;
     if (may_miss && dialect_.meaning_of(error) == "miss") {
         end.type = EventType::ok;

@@ -85,7 +85,7 @@ std::string link_into(const fs::path& folder, const CopyPlan& files) {
 std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
     std::error_code ignored;
     for (const std::string& file : libraries_of_both(change, base))
-        if (!fs::proximate(file, folder, ignored).string().starts_with("../")) return file;
+        if (is_within(fs::weakly_canonical(file, ignored), folder)) return file;
     return {};
 }
 
