@@ -116,7 +116,7 @@ std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const P
 
 // A project's scenario is meant for the project's Raft, even if the command starts outside.
 std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
-    if (plants_bug(parsed) || names_saved_run(parsed)) return std::nullopt;
+    if (plants_bug(parsed)) return std::nullopt;
     for (const std::filesystem::path file : parsed.files) {
         if (std::error_code ignored; !std::filesystem::exists(file, ignored)) continue;
         const auto found = scenarios::find_project(
@@ -124,7 +124,7 @@ std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
                                                 : std::filesystem::absolute(file).parent_path());
         if (!found) continue;
         const Result<Project> project = scenarios::read_project(*found);
-        if (project && !raft_of(project.value()).is_empty())
+        if (project && !raft_of(project.value()).is_empty() && !names_saved_run(parsed))
             return about(file, fmt::format("this belongs to {}; run the command in that folder, or "
                                            "pass --no-project to test Whitewater's own Raft",
                                            *found));
