@@ -190,7 +190,7 @@ RetryResult try_again(const KeptExample& example, const RetryRunner& runner) {
 Finding undecided_regression(const std::string& folder, const std::string& reason) {
     return make_finding(
         Verdict::undecided, "kept.undecided",
-        fmt::format("can't tell whether {} is still fixed, because {}; fetch it, keep a new "
+        fmt::format("can't tell whether {} is still fixed, because {}; fix that, keep a new "
                     "example in its place, or remove the folder",
                     folder, reason));
 }

@@ -55,8 +55,7 @@ po::options_description check_options() {
     add("html", text_value("FILE"), "write the timeline as a web page (one history only)");
     add("order", text_value("FILE"),
         "write the linearization, which names each operation by its line (one history only); if "
-        "there is none, "
-        "delete the file so that no stale one is left");
+        "there is none, delete the file so that no stale one is left");
     add_fail_on_option(options);
     return options;
 }
@@ -97,8 +96,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     // Each name has a space on both sides, so that a search finds only whole words.
     constexpr std::string_view fields =
         " client op key group value result expected swapped found before after miss start end unit "
-        "outcome "
-        "error type time id "
+        "outcome error type time id "
         "invoke ok fail info node event term for durable index entry_term data state ";
     linearizability::Renamings renamings;
     if (!parsed.has("field")) return renamings;

@@ -263,7 +263,7 @@ struct Options {
 // Runs `body` on a new cluster for each of RapidCheck's cases, under all built-in checks. There are
 // 100, unless RC_PARAMS sets max_success. Each has another seed, and `*generator` draws a value.
 // The first failure is shrunk, saved as failure_of_SUITE.TEST, and reported once to GoogleTest. It
-// is fatal if your assertion was. In a loop or a property, the calls after that do nothing.
+// is fatal if your assertion was. In a RapidCheck property, the calls after that do nothing.
 //
 // It tests the Raft that WHITEWATER_ADAPTER or WHITEWATER_RAFT names, or else that of
 // whitewater.toml, or else Whitewater's own.
