@@ -24,13 +24,13 @@ include(tools/cmake/units.cmake)
 include(tools/cmake/openings.cmake)
 
 # Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
-# those in the folders WITHOUT, which belong to other layers. It also has the sources GENERATED.
+# the folders and files WITHOUT. It also has the sources GENERATED.
 function(whitewater_layer name)
   cmake_parse_arguments(ARG "" "" "FOLDER;WITHOUT;GENERATED;LINKS" ${ARGN})
   list(TRANSFORM ARG_FOLDER APPEND /*.cpp)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${ARG_FOLDER})
-  foreach(folder ${ARG_WITHOUT})
-    list(FILTER sources EXCLUDE REGEX "^${folder}/")
+  foreach(path ${ARG_WITHOUT})
+    list(FILTER sources EXCLUDE REGEX "^${path}(/|$)")
   endforeach()
   add_library(whitewater_${name} STATIC ${sources} ${ARG_GENERATED})
   add_library(whitewater::${name} ALIAS whitewater_${name})
@@ -43,8 +43,9 @@ function(whitewater_layer name)
   whitewater_unite(whitewater_${name})
 endfunction()
 
-whitewater_layer(base FOLDER sim/base LINKS fmt::fmt)
-whitewater_layer(sim FOLDER sim WITHOUT sim/base sim/trace LINKS whitewater::base)
+whitewater_layer(base FOLDER sim/base sim/faults LINKS fmt::fmt)
+set(trace_files sim/trace/deflate sim/trace/files sim/trace/upgrade)
+whitewater_layer(sim FOLDER sim WITHOUT sim/base sim/faults ${trace_files} LINKS whitewater::base)
 whitewater_layer(raft FOLDER raft LINKS whitewater::base)
 whitewater_layer(linearizability FOLDER kv/linearizability LINKS whitewater::base)
 whitewater_layer(kv FOLDER kv WITHOUT kv/linearizability
@@ -58,38 +59,39 @@ if(NOT (TARGET nlohmann_json::nlohmann_json AND LIBDEFLATE_INCLUDE AND LIBDEFLAT
   message(STATUS "Leaving out whitewater::testing, which needs nlohmann_json and libdeflate")
   return()
 endif()
-whitewater_layer(trace FOLDER sim/trace
+whitewater_layer(trace FOLDER ${trace_files}
   LINKS whitewater::sim nlohmann_json::nlohmann_json
     $<BUILD_INTERFACE:${LIBDEFLATE}> $<INSTALL_INTERFACE:deflate>)
 target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
-whitewater_layer(scenarios FOLDER scenarios/runner scenarios/verdict
+whitewater_layer(scenarios FOLDER scenarios/run scenarios/verdict
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
-whitewater_layer(shrink FOLDER scenarios/search/shrink LINKS whitewater::scenarios)
-set(openings ${PROJECT_BINARY_DIR}/scenarios/search/swarm/opening_texts.cpp)
+whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
+set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
-whitewater_layer(swarm FOLDER scenarios/search/swarm GENERATED ${openings}
+whitewater_layer(swarm FOLDER scenarios/swarm GENERATED ${openings}
   LINKS whitewater::language)
-whitewater_layer(budgets FOLDER scenarios/search/budgets LINKS whitewater::scenarios)
-whitewater_layer(failure FOLDER scenarios/failure WITHOUT scenarios/failure/project/toml
-  LINKS whitewater::shrink whitewater::swarm whitewater::trace)
+whitewater_layer(advice FOLDER scenarios/advice LINKS whitewater::scenarios)
+set(project_parser scenarios/triage/project/project_parser.cpp)
+whitewater_layer(failure
+  FOLDER scenarios/explain scenarios/export scenarios/harm scenarios/report scenarios/triage
+  WITHOUT ${project_parser} LINKS whitewater::shrink whitewater::swarm whitewater::trace)
 target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 # Only its headers are used. Without them, everything works except whitewater.toml.
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
 if(TOMLPLUSPLUS_INCLUDE)
-  target_sources(whitewater_failure PRIVATE scenarios/failure/project/toml/project_parser.cpp)
+  target_sources(whitewater_failure PRIVATE ${project_parser})
   whitewater_optimization_of(scenarios_failure options)
   if(NOT options)
     set(options -O1)
   endif()
-  set_source_files_properties(scenarios/failure/project/toml/project_parser.cpp
-    PROPERTIES COMPILE_OPTIONS "${options}")
+  set_source_files_properties(${project_parser} PROPERTIES COMPILE_OPTIONS "${options}")
   target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
   target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)
 endif()
-whitewater_layer(programs FOLDER scenarios/programs LINKS whitewater::scenarios ${CMAKE_DL_LIBS})
+whitewater_layer(adapters FOLDER scenarios/adapters LINKS whitewater::scenarios ${CMAKE_DL_LIBS})
 whitewater_layer(testing FOLDER scenarios/testing
-  LINKS whitewater::failure whitewater::programs whitewater::swarm)
+  LINKS whitewater::failure whitewater::adapters whitewater::swarm)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE
   $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)
@@ -103,6 +105,7 @@ if(NOT TARGET Boost::program_options)
   message(STATUS "Leaving out the program whitewater, which needs Boost.Program_options")
   return()
 endif()
+whitewater_layer(histories FOLDER tools/importers/histories LINKS whitewater::linearizability)
 add_subdirectory(scenarios/bugs/weave)
 add_subdirectory(tools)
 include(tools/cmake/precompiled_headers.cmake)

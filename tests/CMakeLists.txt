@@ -12,6 +12,7 @@ include(tiers.cmake)
 include(programs.cmake)
 
 set(tests ${CMAKE_CURRENT_SOURCE_DIR})
+set(commands ${tests}/tools/whitewater)
 set(whitewater $<TARGET_FILE:whitewater>)
 set(with_rust ${PROJECT_SOURCE_DIR}/tools/dev/with-rust)
 set(with_jvm ${PROJECT_SOURCE_DIR}/tools/dev/with-jvm)
@@ -86,7 +87,7 @@ elseif(TARGET whitewater-server)
   set(properties PROPERTIES RESOURCE_LOCK ports ENVIRONMENT WHITEWATER=${whitewater})
   foreach(part commands durability hostile tls beside_etcd)
     whitewater_script(cluster/${part} server
-      COMMAND ${tests}/tools/cluster/${part}.py ${properties})
+      COMMAND ${tests}/tools/server/cluster/${part}.py ${properties})
   endforeach()
 else()
   whitewater_skipped(server server
@@ -94,7 +95,7 @@ else()
 endif()
 
 # The other Rafts in tools/guests
-set(run_example COMMAND ${tests}/raft/guest/run_example ${whitewater})
+set(run_example COMMAND ${tests}/tools/guests/run_example ${whitewater})
 set(guests ${CMAKE_CURRENT_BINARY_DIR}/guests)
 whitewater_script(guests/smallest guests ${run_example} smallest ${guests}/smallest)
 whitewater_script(guests/real_folders guests
@@ -107,7 +108,7 @@ whitewater_script(guests/own_state guests TIER ci
   COMMAND ${tests}/raft/guest/own_state/check ${whitewater})
 foreach(name etcd etcd_server hashicorp hashicorp_files hashicorp_mistakes libraft)
   whitewater_script(libraries/${name} libraries/${name} TIER ci
-    COMMAND ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
+    COMMAND ${tests}/tools/guests/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
 foreach(guest etcd hashicorp)
   whitewater_script(guests/${guest} libraries/${guest} TIER ci
@@ -115,11 +116,11 @@ foreach(guest etcd hashicorp)
 endforeach()
 whitewater_script(guests/python guests TIER ci ${run_example} python ${guests}/python)
 
-whitewater_script(libraries/cache guests COMMAND ${tests}/raft/guest/libraries/cache ${whitewater})
+whitewater_script(libraries/cache guests COMMAND ${tests}/tools/guests/libraries/cache ${whitewater})
 whitewater_script(libraries/checkouts guests TIER ci
-  COMMAND ${tests}/raft/guest/libraries/checkouts ${whitewater})
+  COMMAND ${tests}/tools/guests/libraries/checkouts ${whitewater})
 whitewater_script(libraries/versions libraries TIER all COMMAND ${with_rust} ${with_jvm}
-  ${tests}/raft/guest/libraries/versions ${whitewater} ${guests}/versions)
+  ${tests}/tools/guests/libraries/versions ${whitewater} ${guests}/versions)
 
 # Plain tests show some bugs of those libraries without Whitewater.
 whitewater_script(proofs libraries TIER all COMMAND ${with_rust} ${with_jvm} ${tests}/proofs/check)
@@ -137,49 +138,49 @@ endforeach()
 # The kit for C++
 foreach(part builder core example host project)
   whitewater_script(cpp/${part} kits/cpp TIER ci
-    COMMAND ${tests}/tools/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
+    COMMAND ${tests}/tools/kits/cpp/${part} ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/cpp/${part})
 endforeach()
 
 # The kit for Go
 foreach(part example build determinism explanations go_test leaks races transports units
     library coverage defaults project files sockets store store_mistakes forced machine
     server)
-  whitewater_script(go/${part} kits/go TIER ci COMMAND ${tests}/tools/go/check
+  whitewater_script(go/${part} kits/go TIER ci COMMAND ${tests}/tools/kits/go/check
     ${whitewater} ${part} ${CMAKE_CURRENT_BINARY_DIR}/go)
 endforeach()
 whitewater_script(go/lab kits/go TIER ci
-  COMMAND ${tests}/tools/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
+  COMMAND ${tests}/tools/kits/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
 whitewater_script(go/lab_project kits/go TIER ci
-  COMMAND ${tests}/tools/go/lab/project ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
+  COMMAND ${tests}/tools/kits/go/lab/project ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
 
 # The kit for Rust
 foreach(part builder coverage cargo_test init)
   whitewater_script(rust/${part} kits/rust TIER ci
-    COMMAND ${with_rust} ${tests}/tools/rust/check ${whitewater} ${part})
+    COMMAND ${with_rust} ${tests}/tools/kits/rust/check ${whitewater} ${part})
 endforeach()
 whitewater_script(rust/kit kits/rust TIER ci
-  COMMAND ${with_rust} ${tests}/tools/rust/kit ${whitewater})
+  COMMAND ${with_rust} ${tests}/tools/kits/rust/kit ${whitewater})
 foreach(name raft_rs openraft)
   whitewater_script(libraries/${name} libraries/${name} TIER ci COMMAND ${with_rust}
-    ${tests}/raft/guest/libraries/${name} ${whitewater} ${guests}/named_${name})
+    ${tests}/tools/guests/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
 
 # The kit for the JVM
 foreach(part builder init search)
   whitewater_script(jvm/${part} kits/jvm TIER ci
-    COMMAND ${with_jvm} ${tests}/tools/jvm/check ${whitewater} ${part})
+    COMMAND ${with_jvm} ${tests}/tools/kits/jvm/check ${whitewater} ${part})
 endforeach()
 whitewater_script(jvm/kit kits/jvm TIER ci
-  COMMAND ${with_jvm} ${tests}/tools/jvm/kit ${whitewater})
+  COMMAND ${with_jvm} ${tests}/tools/kits/jvm/kit ${whitewater})
 whitewater_script(libraries/microraft libraries/microraft TIER ci COMMAND ${with_jvm}
-  ${tests}/raft/guest/libraries/microraft ${whitewater} ${guests}/named_microraft)
+  ${tests}/tools/guests/libraries/microraft ${whitewater} ${guests}/named_microraft)
 whitewater_script(libraries/kraft libraries/kraft TIER ci COMMAND ${with_jvm}
-  ${tests}/raft/guest/libraries/kraft ${whitewater} ${guests}/named_kraft)
+  ${tests}/tools/guests/libraries/kraft ${whitewater} ${guests}/named_kraft)
 
 # The kit for Python
 foreach(part Examples Simulation Protocol Errors Projects)
   whitewater_script(python/${part} kits/python TIER ci
-    COMMAND ${tests}/tools/python/check ${whitewater} ${part})
+    COMMAND ${tests}/tools/kits/python/check ${whitewater} ${part})
 endforeach()
 
 # These are the short runs of each kit, for a change of the core.
@@ -191,90 +192,90 @@ if(ci IN_LIST running_tiers)
 endif()
 
 whitewater_script(same_search kits/together TIER ci COMMAND ${with_rust} ${with_jvm}
-  ${tests}/tools/same_search ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/same_search)
+  ${tests}/tools/kits/same_search ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/same_search)
 
 # What `init` writes passes `test`, also in the workflows for GitHub.
 whitewater_script(init/files project TIER ci
-  COMMAND ${tests}/tools/init/check ${whitewater} Files Kinds Skeletons)
-whitewater_script(init/go kits/go TIER ci COMMAND ${tests}/tools/init/check ${whitewater} Go)
+  COMMAND ${commands}/project/init/check ${whitewater} Files Kinds Skeletons)
+whitewater_script(init/go kits/go TIER ci COMMAND ${commands}/project/init/check ${whitewater} Go)
 whitewater_script(github project TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools
-  COMMAND ${tests}/tools/output/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/output)
+  COMMAND ${commands}/support/output/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/output)
 
 # No command ends with an internal error if its input is too large for its memory.
 whitewater_script(memory tools
-  COMMAND ${tests}/tools/output/memory ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/memory)
+  COMMAND ${commands}/support/output/memory ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/memory)
 
 # A campaign survives signals, and GNU parallel can spread it.
 whitewater_script(explore project TIER ci
-  COMMAND ${tests}/tools/explore/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
+  COMMAND ${commands}/campaign/explore ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/explore)
 
 # Each command that runs scenarios ends with one total, and a parser accepts its JUnit file.
-whitewater_script(totals tools COMMAND ${tests}/tools/totals/check ${whitewater})
+whitewater_script(totals tools COMMAND ${commands}/totals/check ${whitewater})
 
 # A pass names what the Raft declares and no run did.
-whitewater_script(untried tools COMMAND ${tests}/tools/untried/check ${whitewater})
+whitewater_script(untried tools COMMAND ${commands}/untried/check ${whitewater})
 
 # A new user gets along with six commands and eight terms.
-whitewater_script(newcomer tools COMMAND ${tests}/tools/newcomer/check ${whitewater})
+whitewater_script(newcomer tools COMMAND ${commands}/newcomer/check ${whitewater})
 
 # The terminal teaches the language: by its errors, by `explain`, and by the recipes.
 foreach(part first_attempts reference)
-  whitewater_script(newcomer/${part} tools COMMAND ${tests}/tools/newcomer/${part} ${whitewater})
+  whitewater_script(newcomer/${part} tools COMMAND ${commands}/newcomer/${part} ${whitewater})
 endforeach()
 
 # On a terminal, the commands have colors and fit its width.
 whitewater_script(terminal tools TIER ci
-  COMMAND ${tests}/tools/terminal/check ${whitewater})
+  COMMAND ${commands}/terminal/check ${whitewater})
 
 # A project keeps its failures, and knows them by their causes.
 foreach(part File Memory Search Hiding)
   whitewater_script(project/${part} project TIER ci
-    COMMAND ${tests}/tools/project/check ${whitewater} ${part})
+    COMMAND ${commands}/project/check ${whitewater} ${part})
 endforeach()
 foreach(part Verdicts Differences Bases Replays)
   whitewater_script(base/${part} project TIER ci
-    COMMAND ${tests}/tools/project/base ${whitewater} ${part})
+    COMMAND ${commands}/project/base ${whitewater} ${part})
 endforeach()
 foreach(part Summaries Builds Stops)
   whitewater_script(base/${part} project TIER ci
-    COMMAND ${tests}/tools/project/history ${whitewater} ${part})
+    COMMAND ${commands}/project/history ${whitewater} ${part})
 endforeach()
 foreach(part Summary Exits Keep List)
   whitewater_script(grouping/${part} project TIER ci
-    COMMAND ${tests}/tools/project/grouping ${whitewater} ${part})
+    COMMAND ${commands}/project/grouping ${whitewater} ${part})
 endforeach()
 foreach(part Passes Folders RareFailures Releases Isolation)
   whitewater_script(passes/${part} project TIER ci
-    COMMAND ${tests}/tools/project/passes ${whitewater} ${part})
+    COMMAND ${commands}/project/passes ${whitewater} ${part})
 endforeach()
 whitewater_script(project/upgrades project TIER ci
-  COMMAND ${tests}/tools/project/upgrades ${whitewater})
+  COMMAND ${commands}/project/upgrades ${whitewater})
 whitewater_script(project/two_bugs project TIER ci
-  COMMAND ${tests}/tools/project/two_bugs ${whitewater} 24)
+  COMMAND ${commands}/project/two_bugs ${whitewater} 24)
 whitewater_script(project/killed project TIER ci
-  COMMAND ${tests}/tools/project/killed ${whitewater} 20)
+  COMMAND ${commands}/project/killed ${whitewater} 20)
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
 foreach(part budgets empty_files groups histories logs replies spaces styles times)
-  whitewater_script(inputs/${part} inputs COMMAND ${tests}/tools/inputs/${part}.py ${properties})
+  whitewater_script(inputs/${part} inputs COMMAND ${commands}/check/${part}.py ${properties})
 endforeach()
 whitewater_script(inputs/real_etcd inputs TIER ci
-  COMMAND ${tests}/tools/inputs/real_etcd.py ${properties} RESOURCE_LOCK ports)
+  COMMAND ${commands}/check/real_etcd.py ${properties} RESOURCE_LOCK ports)
 
 # All commands treat advice and known findings alike.
-whitewater_script(wording tools COMMAND ${tests}/tools/wording/check ${whitewater} Facts Hints)
+whitewater_script(wording tools COMMAND ${commands}/wording/check ${whitewater} Facts Hints)
 whitewater_script(wording/etcd libraries/etcd TIER ci
-  COMMAND ${tests}/tools/wording/check ${whitewater} Etcd)
-whitewater_script(verdicts tools COMMAND ${tests}/tools/verdicts/check ${whitewater})
-whitewater_script(first_contact tools COMMAND ${tests}/tools/verdicts/first_contact ${whitewater})
+  COMMAND ${commands}/wording/check ${whitewater} Etcd)
+whitewater_script(verdicts tools COMMAND ${commands}/verdicts/check ${whitewater})
+whitewater_script(first_contact tools COMMAND ${commands}/verdicts/first_contact ${whitewater})
 
 # Correct Rafts of other families pass, and the bugs that look like them fail.
 whitewater_script(judge tools TIER ci
-  COMMAND ${tests}/scenarios/judge/cases/check ${whitewater})
+  COMMAND ${tests}/scenarios/verdict/cases/check ${whitewater})
 
 # Servers may form their cluster before the steps begin, and transports may retransmit.
 whitewater_script(adapter_programs tools TIER ci
@@ -282,33 +283,33 @@ whitewater_script(adapter_programs tools TIER ci
 
 # The explanations of stalls and panics name the wrong decision.
 whitewater_script(decisions tools TIER ci
-  COMMAND ${tests}/kv/decisions/check ${whitewater})
+  COMMAND ${tests}/scenarios/explain/stalls/check ${whitewater})
 
 # A property test in C++ reports one failure, and leaves a folder for the commands.
 foreach(part Examples Failures Frameworks Projects)
-  whitewater_script(properties/${part} properties TIER ci COMMAND ${tests}/scenarios/live/check
+  whitewater_script(properties/${part} properties TIER ci COMMAND ${tests}/scenarios/testing/live/check
     ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/property_samples ${part})
 endforeach()
 
 # Every command takes a failure's folder, and debuggers and sanitizers work with another Raft.
 foreach(part Folder Fixes Debugger Recording Sanitizers)
   whitewater_script(failure/${part} failure TIER ci
-    COMMAND ${tests}/tools/failure/check ${whitewater} ${part})
+    COMMAND ${commands}/failure/check ${whitewater} ${part})
 endforeach()
 whitewater_script(failure/files failure
-  COMMAND ${tests}/tools/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
+  COMMAND ${commands}/failure/files ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/short_output failure TIER ci
-  COMMAND ${tests}/tools/failure/short_output ${whitewater})
+  COMMAND ${commands}/failure/short_output ${whitewater})
 whitewater_script(failure/own_state failure
-  COMMAND ${tests}/tools/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
+  COMMAND ${commands}/failure/own_state ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(failure/reports failure TIER ci
-  COMMAND ${tests}/tools/failure/reports ${whitewater} OurRaft Guest)
+  COMMAND ${commands}/failure/reports ${whitewater} OurRaft Guest)
 whitewater_script(failure/reports_of_libraft libraries/libraft TIER ci
-  COMMAND ${tests}/tools/failure/reports ${whitewater} Libraft)
+  COMMAND ${commands}/failure/reports ${whitewater} Libraft)
 
 # tools/demo has a page to try before there is a program that could write it.
-whitewater_script(start_page tools COMMAND ${tests}/tools/replay/check_start_page ${whitewater})
-whitewater_script(demo tools COMMAND ${tests}/tools/replay/check_demo ${whitewater})
+whitewater_script(start_page tools COMMAND ${tests}/tools/page/check_start_page ${whitewater})
+whitewater_script(demo tools COMMAND ${tests}/tools/page/check_demo ${whitewater})
 
 # The program itself has the golden fingerprints, too, with whatever options it was built.
 whitewater_script(golden fingerprint/program TIER ci
@@ -329,4 +330,4 @@ else()
   whitewater_left_to(ci fuzz fuzz)
 endif()
 add_subdirectory(outside/package)
-add_subdirectory(tools/replay)
+add_subdirectory(tools/page)

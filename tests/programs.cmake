@@ -30,8 +30,8 @@ function(whitewater_test_library name)
   set(shared_sources ${shared_sources} ${ARG_SOURCES} PARENT_SCOPE)
 endfunction()
 whitewater_test_library(raft_harness LINKS whitewater::raft
-  SOURCES raft/raft_harness.cpp raft/text.cpp)
-whitewater_test_library(world_harness LINKS whitewater::sim SOURCES sim/world_harness.cpp)
+  SOURCES raft/core/raft_harness.cpp raft/core/text.cpp)
+whitewater_test_library(world_harness LINKS whitewater::sim SOURCES sim/world/world_harness.cpp)
 whitewater_test_library(random_history LINKS whitewater::linearizability
   SOURCES kv/linearizability/random_history.cpp)
 
@@ -79,27 +79,27 @@ set_target_properties(source_tests PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 whitewater_test(sim LINKS world_harness whitewater::sim whitewater::trace)
 whitewater_test(raft/guest WITHOUT hostile LINKS ${bugs} whitewater::scenarios)
 whitewater_test(raft WITHOUT guest LINKS raft_harness whitewater::raft)
-whitewater_test(kv/linearizability LINKS random_history whitewater::linearizability)
+whitewater_test(kv/linearizability LINKS random_history whitewater::histories)
 whitewater_test(kv LINKS ${bugs} whitewater::kv whitewater::trace)
 whitewater_test(scenarios/bugs LINKS ${bugs} raft_harness)
 whitewater_test(scenarios/checkers LINKS ${bugs} whitewater::scenarios)
 whitewater_test(scenarios/language LINKS whitewater::language)
-whitewater_test(scenarios WITHOUT fingerprint live/samples
+whitewater_test(scenarios WITHOUT fingerprint testing/live/samples
   SLOW Shrinker/StoryOfABug.* Shrinker.BeginsAgainIf* Swarm/FindsAPlantedBug.*
     ShortGames.TakeAQuarter*
   TOGETHER ExplanationsOfBugs.* ExplainedCause.* Gist.* Evidence.HasTheCause*
-  LINKS ${bugs} whitewater::testing whitewater::budgets)
-whitewater_test(tools WITHOUT cpp server replay
+  LINKS ${bugs} whitewater::testing whitewater::advice)
+whitewater_test(tools WITHOUT kits page server
   SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
     Merge.SurvivesDamage*
-  LINKS ${bugs} whitewater::tools)
+  LINKS ${bugs} random_history whitewater::tools)
 if(TARGET whitewater-server AND ci IN_LIST running_tiers)
   whitewater_test(tools/server LINKS world_harness whitewater::server)
 endif()
 
 if(ci IN_LIST running_tiers)
   include(dialects/programs.cmake)
-  set(samples scenarios/live/samples)
+  set(samples scenarios/testing/live/samples)
   add_executable(property_samples ${samples}/examples.cpp ${samples}/failures.cpp)
   target_compile_options(property_samples PRIVATE -O0)
   add_executable(property_examples EXCLUDE_FROM_ALL ${samples}/examples.cpp)  # for the benchmark

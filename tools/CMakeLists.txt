@@ -1,13 +1,14 @@
 # The command line: a library, so that tests can call what it prints, and its main.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS whitewater/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS
+  whitewater/*.cpp importers/journals/*.cpp importers/server_logs/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|huge_pages)\\.cpp$")
 add_library(whitewater_tools STATIC ${sources})
 add_library(whitewater::tools ALIAS whitewater_tools)
 target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
   PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_link_libraries(whitewater_tools
-  PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::budgets
-    whitewater::failure whitewater::programs Boost::program_options
+  PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::advice
+    whitewater::failure whitewater::adapters whitewater::histories Boost::program_options
   PRIVATE whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_unite(whitewater_tools)
@@ -35,7 +36,7 @@ whitewater_embed(whitewater/glossary/terms.md page_of_terms)
 # The hash that guards a campaign. It covers every source of the program, so it changes whenever
 # runs do.
 set(patterns)
-foreach(folder sim raft kv scenarios tools/whitewater)
+foreach(folder sim raft kv scenarios tools/importers tools/whitewater)
   foreach(ending cpp hpp h bug scenario)
     list(APPEND patterns ${PROJECT_SOURCE_DIR}/${folder}/*.${ending})
   endforeach()

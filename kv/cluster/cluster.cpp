@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include "kv/cluster/forced_cluster.hpp"
-#include "kv/connections.hpp"
-#include "raft/audit/audited_server.hpp"
-#include "raft/server.hpp"
+#include "kv/store/connections.hpp"
+#include "raft/invariants/audit/audited_server.hpp"
+#include "raft/server/server.hpp"
 
 namespace whitewater::kv {
 

@@ -11,16 +11,16 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/client.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/operation_tracker.hpp"
-#include "kv/observe/server_view.hpp"
-#include "kv/observe/trace_emitter.hpp"
-#include "kv/replica.hpp"
-#include "raft/safety/safety.hpp"
+#include "kv/store/client.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/cluster/observers/trace_emitter.hpp"
+#include "kv/store/replica.hpp"
+#include "raft/invariants/safety/safety.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check_failure.hpp"
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::kv {
 

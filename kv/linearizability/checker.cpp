@@ -5,9 +5,9 @@
 #include <numeric>
 #include <utility>
 
-#include "kv/linearizability/decide.hpp"
+#include "kv/linearizability/search/decide.hpp"
 #include "kv/linearizability/explain/explain.hpp"
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 

@@ -28,7 +28,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {
 

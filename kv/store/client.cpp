@@ -1,11 +1,11 @@
 // How a client finds the leader, and when it retries.
-#include "kv/client.hpp"
+#include "kv/store/client.hpp"
 
 #include <algorithm>
 
-#include "kv/connections.hpp"
-#include "kv/transactions/requests.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/connections.hpp"
+#include "kv/store/transaction_requests.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

@@ -7,9 +7,9 @@
 #include <optional>
 #include <string>
 
-#include "kv/command.hpp"
+#include "kv/store/command.hpp"
 #include "sim/base/prng.hpp"
-#include "sim/process.hpp"
+#include "sim/machine/process.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // The byte forms of commands and replies.
-#include "kv/command.hpp"
+#include "kv/store/command.hpp"
 
 #include "sim/base/fixed.hpp"
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/ids.hpp"
 

@@ -1,5 +1,5 @@
 // Decides which client requests reach a server, and turns the server's answers into replies.
-#include "kv/connections.hpp"
+#include "kv/store/connections.hpp"
 
 namespace whitewater::kv {
 

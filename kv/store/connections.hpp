@@ -6,8 +6,8 @@
 #include <optional>
 #include <utility>
 
-#include "kv/command.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/command.hpp"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::kv {
 

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/ids.hpp"
-#include "sim/slab.hpp"
+#include "sim/world/slab.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // How a change updates the stamp of its key, the size, and the hash.
-#include "kv/keyspace.hpp"
+#include "kv/store/keyspace.hpp"
 
 #include <bit>
 

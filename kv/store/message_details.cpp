@@ -1,9 +1,9 @@
 // Chooses the fields that a trace records for each kind of message.
-#include "kv/observe/message_details.hpp"
+#include "kv/store/message_details.hpp"
 
 #include <array>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -1,9 +1,9 @@
 // Converts the content of a message to the named values (details) of its `send` event in a trace.
 #pragma once
 
-#include "kv/command.hpp"
-#include "raft/consensus.hpp"
-#include "sim/details.hpp"
+#include "kv/store/command.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/trace/details.hpp"
 
 namespace whitewater::kv {
 

@@ -6,13 +6,13 @@
 #include <optional>
 #include <vector>
 
-#include "kv/command.hpp"
-#include "kv/held_messages.hpp"
-#include "kv/store.hpp"
-#include "raft/consensus.hpp"
-#include "raft/safety/safety.hpp"
+#include "kv/store/command.hpp"
+#include "kv/store/held_messages.hpp"
+#include "kv/store/store.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/invariants/safety/safety.hpp"
 #include "sim/base/fifo.hpp"
-#include "sim/process.hpp"
+#include "sim/machine/process.hpp"
 
 namespace whitewater::kv {
 

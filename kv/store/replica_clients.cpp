@@ -5,9 +5,9 @@
 #include <array>
 #include <utility>
 
-#include "kv/observe/message_details.hpp"
-#include "kv/replica.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/store/message_details.hpp"
+#include "kv/store/replica.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

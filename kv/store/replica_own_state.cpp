@@ -1,7 +1,7 @@
 // Connects the clients to a guest's own state machine.
-#include "kv/connections.hpp"
-#include "kv/replica.hpp"
-#include "raft/guest/state/request.hpp"
+#include "kv/store/connections.hpp"
+#include "kv/store/replica.hpp"
+#include "raft/guest/own_state/request.hpp"
 
 namespace whitewater::kv {
 

@@ -1,10 +1,10 @@
 // How the store executes commands, each one at most once.
-#include "kv/store.hpp"
+#include "kv/store/store.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::kv {

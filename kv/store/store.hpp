@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/command.hpp"
-#include "kv/keyspace.hpp"
+#include "kv/store/command.hpp"
+#include "kv/store/keyspace.hpp"
 
 namespace whitewater::kv {
 

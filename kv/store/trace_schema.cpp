@@ -1,6 +1,6 @@
 // The names in a trace of replicas and clients.
 //
-// sim/trace.hpp and trace_schema.hpp describe the kinds. A program that reads traces also needs
+// sim/trace/trace.hpp and trace_schema.hpp describe the kinds. A program that reads traces also needs
 // these special cases:
 //
 //   timer_fired  A timer also fires when its cause sets the node's clock back.
@@ -22,10 +22,10 @@
 // With hidden_log, `commit` and `apply` only repeat a server's status, and the numbers of
 // `recovered` mean nothing.
 //
-// observe/message_details.cpp chooses the details of a message, and sim/fault_events.cpp those of
+// observe/message_details.cpp chooses the details of a message, and sim/trace/fault_events.cpp those of
 // a fault. A fault of machines has `nodes`, one of links or messages has `from` and `to`, and a
 // partition has `groups`. An empty set is left out, so a `heal` without `nodes` heals everything.
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -33,8 +33,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "raft/safety/names.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 namespace whitewater::kv {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/observation.hpp"
-#include "sim/trace.hpp"
+#include "raft/interface/observation.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

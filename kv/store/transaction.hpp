@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "kv/keyspace.hpp"
+#include "kv/store/keyspace.hpp"
 
 namespace whitewater::kv {
 

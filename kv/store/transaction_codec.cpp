@@ -1,7 +1,7 @@
 // The byte forms of transactions and answers. One list of fields serves both directions.
 #include <type_traits>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 
 namespace whitewater::kv {
 

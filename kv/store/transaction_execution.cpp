@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"
 

@@ -1,5 +1,5 @@
 // The transactions that stand for get, put, delete, and cas.
-#include "kv/transactions/requests.hpp"
+#include "kv/store/transaction_requests.hpp"
 
 #include "sim/base/overloaded.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "kv/command.hpp"
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/command.hpp"
+#include "kv/store/transaction.hpp"
 
 namespace whitewater::kv {
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

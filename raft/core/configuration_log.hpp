@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "raft/configuration.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -1,5 +1,5 @@
 // Bookkeeping of the writes in progress.
-#include "raft/durability.hpp"
+#include "raft/core/durability.hpp"
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // How a cluster chooses its leader: pre-votes, votes, and the requests that a server ignores.
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 namespace whitewater::raft {
 
@@ -125,7 +125,7 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
     // themselves.
     if (!std::holds_alternative<Follower>(role_)) become_follower(nobody);
     restart_election_timer();
-    // The reply waits until the vote is durable (Outgoing::after, enforced by kv/replica.cpp). A
+    // The reply waits until the vote is durable (Outgoing::after, enforced by kv/store/replica.cpp). A
     // voter that crashed and forgot its vote could vote again in the same term.
     send<RequestVoteReply>(from, hard_state_token()) = granted;
     promise(Promise::Kind::vote);

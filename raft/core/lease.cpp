@@ -1,5 +1,5 @@
 // How long a lease lasts, and how rounds of messages extend it.
-#include "raft/lease.hpp"
+#include "raft/core/lease.hpp"
 
 namespace whitewater::raft {
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/fifo.hpp"
 
 namespace whitewater::raft {

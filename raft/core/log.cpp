@@ -1,5 +1,5 @@
 // The pages that hold the entries, and searches by term.
-#include "raft/log.hpp"
+#include "raft/core/log.hpp"
 
 #include <algorithm>
 

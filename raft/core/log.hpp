@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/entry.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/entry.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/paged.hpp"
 
 namespace whitewater::raft {

@@ -1,5 +1,5 @@
 // Membership changes (§4): one server at a time, or any number by joint consensus.
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 namespace whitewater::raft {
 

@@ -4,10 +4,10 @@
 #include <cstdint>
 #include <variant>
 
-#include "raft/consensus.hpp"
-#include "raft/entry.hpp"
-#include "raft/snapshot.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/entry.hpp"
+#include "raft/interface/snapshot.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

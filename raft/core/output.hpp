@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "raft/message.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/core/message.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -1,5 +1,5 @@
 // How replies move a follower's match and next index.
-#include "raft/progress.hpp"
+#include "raft/core/progress.hpp"
 
 #include <algorithm>
 

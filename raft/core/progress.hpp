@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/message.hpp"
-#include "raft/types.hpp"
+#include "raft/core/message.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/fifo.hpp"
 #include "sim/base/time.hpp"
 

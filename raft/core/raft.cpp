@@ -1,5 +1,5 @@
 // One step of a Raft server, and what all roles share: terms, the timer, and the write to disk.
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 #include <algorithm>
 #include <array>

@@ -5,12 +5,12 @@
 #include <variant>
 #include <vector>
 
-#include "raft/configuration_log.hpp"
-#include "raft/durability.hpp"
-#include "raft/log.hpp"
-#include "raft/message.hpp"
-#include "raft/output.hpp"
-#include "raft/roles.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/core/durability.hpp"
+#include "raft/core/log.hpp"
+#include "raft/core/message.hpp"
+#include "raft/core/output.hpp"
+#include "raft/core/roles.hpp"
 
 namespace whitewater::raft {
 

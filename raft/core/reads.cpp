@@ -1,7 +1,7 @@
 // Reads without a log entry (§6.4). The leader confirms that it still leads, unless it has a lease.
 #include <algorithm>
 
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

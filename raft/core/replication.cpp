@@ -1,7 +1,7 @@
 // How entries reach a majority: the leader sends them, followers store them, the leader commits.
 #include <algorithm>
 
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/lease.hpp"
-#include "raft/progress.hpp"
+#include "raft/core/lease.hpp"
+#include "raft/core/progress.hpp"
 
 namespace whitewater::raft {
 

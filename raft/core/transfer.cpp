@@ -1,5 +1,5 @@
 // Leadership transfer (§3.10): the leader lets a successor catch up, and then start an election.
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 namespace whitewater::raft {
 

@@ -8,7 +8,7 @@
 #include <span>
 #include <sstream>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/base/printable.hpp"

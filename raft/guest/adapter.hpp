@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "raft/judge/traits.hpp"
-#include "raft/types.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::raft::guest {
 

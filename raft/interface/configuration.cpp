@@ -1,5 +1,5 @@
 // How many voters make a majority, and configurations as bytes.
-#include "raft/configuration.hpp"
+#include "raft/interface/configuration.hpp"
 
 namespace whitewater::raft {
 

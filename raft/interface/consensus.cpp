@@ -1,5 +1,5 @@
 // The names of messages, and how Effects are cleared.
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::raft {

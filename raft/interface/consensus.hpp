@@ -1,5 +1,5 @@
 // The interface between a replica and its consensus algorithm. Our own Raft
-// (raft/server.hpp) implements it, and other implementations can, too.
+// (raft/server/server.hpp) implements it, and other implementations can, too.
 #pragma once
 
 #include <cstdint>
@@ -9,10 +9,10 @@
 #include <vector>
 
 #include <any>
-#include "raft/observation.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
-#include "sim/base/disk/file_change.hpp"
+#include "sim/base/file_change.hpp"
 #include "sim/base/stream.hpp"
 
 namespace whitewater::raft {

@@ -1,5 +1,5 @@
 // Encoding and decoding of single log entries.
-#include "raft/entry.hpp"
+#include "raft/interface/entry.hpp"
 
 #include <algorithm>
 

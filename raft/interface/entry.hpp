@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft {

@@ -1,5 +1,5 @@
 // The names of observations, as traces print them.
-#include "raft/observation.hpp"
+#include "raft/interface/observation.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::raft {

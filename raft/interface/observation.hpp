@@ -5,8 +5,8 @@
 #include <cstdint>
 
 #include <string>
-#include "raft/configuration.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

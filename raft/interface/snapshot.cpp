@@ -1,5 +1,5 @@
 // Encodes snapshots, reads them, and collects their chunks.
-#include "raft/snapshot.hpp"
+#include "raft/interface/snapshot.hpp"
 
 #include <utility>
 

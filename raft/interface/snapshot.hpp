@@ -5,7 +5,7 @@
 #include <memory>
 #include <optional>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft {

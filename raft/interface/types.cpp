@@ -1,5 +1,5 @@
 // The names of Raft's roles.
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::raft {

@@ -1,5 +1,5 @@
 // Encoding and decoding of messages.
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 
 #include "sim/base/fixed.hpp"
 #include "sim/base/hash.hpp"

@@ -3,15 +3,15 @@
 
 #include <optional>
 
-#include "raft/message.hpp"
+#include "raft/core/message.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft {
 
 // The format: checksum u32 (of the fields, with the tag as its seed), tag u32, and the message's
-// fields in the order of raft/message.hpp. Terms, indexes, and rounds are u64. The tag stands for
+// fields in the order of raft/core/message.hpp. Terms, indexes, and rounds are u64. The tag stands for
 // the type and its enumerators (vote or pre-vote, granted or refused, the outcome). AppendEntries
-// ends with the number of entries as u64 and the entries in the format of raft/entry.hpp.
+// ends with the number of entries as u64 and the entries in the format of raft/interface/entry.hpp.
 // InstallSnapshot ends with the bytes of its chunk.
 
 // Appends the message to `out`.

@@ -1,11 +1,11 @@
 // Passes inputs to the core, and its output on as bytes and files.
-#include "raft/server.hpp"
+#include "raft/server/server.hpp"
 
 #include <tuple>
 #include <type_traits>
 #include <utility>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "raft/storage/refusal.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"

@@ -1,8 +1,8 @@
 // The file `snapshot` holds the chunks of a snapshot that is still arriving.
 #pragma once
 
-#include "raft/consensus.hpp"
-#include "raft/snapshot.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/snapshot.hpp"
 
 namespace whitewater::raft {
 

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -5,9 +5,9 @@
 #include <variant>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "raft/log.hpp"
-#include "raft/output.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/core/log.hpp"
+#include "raft/core/output.hpp"
 #include "raft/storage/meta_file.hpp"
 
 namespace whitewater::raft {
@@ -27,7 +27,7 @@ namespace whitewater::raft {
 //     meta u64         the version of the file `meta` that was known to be durable then
 //     term u64         the hard state. It is here so that a step that changes both the hard state
 //     vote u64         and the log needs only one write to one file
-//     entries          as in raft/entry.hpp, then zeros up to a multiple of 8 bytes
+//     entries          as in raft/interface/entry.hpp, then zeros up to a multiple of 8 bytes
 //
 // A record with a snapshot also has all entries after it, so it replaces all earlier records. A
 // crash leaves either the old state or the new one. Once such a record is durable, the bytes before

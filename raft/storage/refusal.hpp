@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/storage/meta_file.hpp"
 
 namespace whitewater::raft {

@@ -4,8 +4,8 @@
 #include <array>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft {

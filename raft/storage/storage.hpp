@@ -4,8 +4,8 @@
 #include <optional>
 #include <variant>
 
-#include "raft/consensus.hpp"
-#include "raft/output.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/core/output.hpp"
 #include "raft/storage/chunk_file.hpp"
 #include "raft/storage/group_commit.hpp"
 #include "raft/storage/log_file.hpp"

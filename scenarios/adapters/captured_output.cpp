@@ -1,5 +1,5 @@
 // Reads and trims the file that captures output.
-#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/adapters/captured_output.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>

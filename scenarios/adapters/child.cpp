@@ -1,5 +1,5 @@
 // Starting, feeding, and ending another program.
-#include "scenarios/programs/child.hpp"
+#include "scenarios/adapters/child.hpp"
 
 #include <fmt/format.h>
 #include <sys/wait.h>
@@ -9,8 +9,8 @@
 #include <cstring>
 #include <utility>
 
-#include "raft/consensus.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
+#include "raft/interface/consensus.hpp"
+#include "scenarios/verdict/crash.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/programs/captured_output.hpp"
-#include "scenarios/programs/transport/transport.hpp"
+#include "scenarios/adapters/captured_output.hpp"
+#include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::programs {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "scenarios/programs/frame.hpp"
+#include "scenarios/adapters/frame.hpp"
 
 namespace whitewater::programs {
 

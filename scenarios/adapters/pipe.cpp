@@ -1,5 +1,5 @@
 // The functions of whitewater.h, as frames.
-#include "scenarios/programs/pipe.hpp"
+#include "scenarios/adapters/pipe.hpp"
 
 #include <fmt/format.h>
 
@@ -10,10 +10,10 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/guest/adapter.hpp"
-#include "scenarios/programs/pipe_server.hpp"
-#include "scenarios/programs/program.hpp"
+#include "scenarios/adapters/pipe_server.hpp"
+#include "scenarios/adapters/program.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/printable.hpp"
 

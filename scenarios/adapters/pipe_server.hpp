@@ -6,7 +6,7 @@
 
 #include <memory>
 #include "raft/guest/whitewater.h"
-#include "scenarios/programs/program.hpp"
+#include "scenarios/adapters/program.hpp"
 
 namespace whitewater::programs {
 

@@ -1,5 +1,5 @@
 // Talking to a program in frames.
-#include "scenarios/programs/program.hpp"
+#include "scenarios/adapters/program.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/utf8.hpp"
 

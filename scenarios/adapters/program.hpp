@@ -8,10 +8,10 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/programs/child.hpp"
-#include "scenarios/programs/frame.hpp"
-#include "scenarios/programs/hello.hpp"
-#include "scenarios/programs/transport/executable.hpp"
+#include "scenarios/adapters/child.hpp"
+#include "scenarios/adapters/frame.hpp"
+#include "scenarios/adapters/hello.hpp"
+#include "scenarios/adapters/transport/executable.hpp"
 
 namespace whitewater::programs {
 

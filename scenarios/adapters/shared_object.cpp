@@ -1,5 +1,5 @@
 // Loads a shared object, and checks its adapter.
-#include "scenarios/programs/shared_object.hpp"
+#include "scenarios/adapters/shared_object.hpp"
 
 #include <dlfcn.h>
 #include <fmt/format.h>

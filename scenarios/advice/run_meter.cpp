@@ -1,12 +1,12 @@
 // Joins each event with its details, and passes it to the checks of the servers' behavior.
-#include "scenarios/search/budgets/run_meter.hpp"
+#include "scenarios/advice/run_meter.hpp"
 
 #include <fmt/ranges.h>
 
 #include <utility>
 #include <variant>
 
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios {
 

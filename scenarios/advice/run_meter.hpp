@@ -9,10 +9,10 @@
 #include <set>
 
 #include "kv/cluster/cluster.hpp"
-#include "raft/judge/traits.hpp"
-#include "scenarios/runner/exemption.hpp"
-#include "scenarios/search/budgets/cost_meter.hpp"
-#include "scenarios/search/budgets/counts.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/advice/waste/cost_meter.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,11 +1,11 @@
 // Compares the texts that two servers have observed, or looks up a state by its hash.
-#include "kv/explanation/diverged_state.hpp"
+#include "scenarios/explain/diverged_state.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -1,24 +1,24 @@
 // Builds the steps, checks their claims, and puts them into words.
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
-#include "kv/explanation/builder/trace_index.hpp"
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/checker/statements.hpp"
-#include "kv/explanation/claims/related_violations.hpp"
-#include "kv/explanation/diverged_state.hpp"
-#include "kv/explanation/files/file_story.hpp"
-#include "kv/explanation/files/other_version.hpp"
-#include "kv/explanation/gist.hpp"
-#include "kv/explanation/guest_log.hpp"
-#include "kv/explanation/own_state_story.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/verify/statements.hpp"
+#include "scenarios/explain/claims/related_violations.hpp"
+#include "scenarios/explain/diverged_state.hpp"
+#include "scenarios/explain/file_story.hpp"
+#include "scenarios/explain/other_version.hpp"
+#include "scenarios/explain/gist.hpp"
+#include "scenarios/explain/guest_log.hpp"
+#include "scenarios/explain/own_state_story.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/claims/claim.hpp"
-#include "kv/explanation/claims/words.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/claims/claim.hpp"
+#include "scenarios/explain/claims/words.hpp"
 
 namespace whitewater::kv {
 

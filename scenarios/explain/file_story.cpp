@@ -1,5 +1,5 @@
 // Lists a server's file calls, and keeps those near a power loss, an I/O error, or the failure.
-#include "kv/explanation/files/file_story.hpp"
+#include "scenarios/explain/file_story.hpp"
 
 #include <fmt/format.h>
 
@@ -9,12 +9,12 @@
 #include <span>
 #include <tuple>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/explanation/files/state_paths.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/state_paths.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::kv {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 
 namespace whitewater::kv {
 

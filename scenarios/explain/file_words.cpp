@@ -1,12 +1,12 @@
 // Words file calls and their losses, and finds the sync that a lost change lacked.
-#include "kv/explanation/files/file_words.hpp"
+#include "scenarios/explain/file_words.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::kv {

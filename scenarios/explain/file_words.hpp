@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/base/disk/file_change.hpp"
-#include "sim/trace.hpp"
+#include "sim/base/file_change.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -1,15 +1,15 @@
 // Sums up a wrong decision in one sentence, and chooses the few events that show it.
-#include "kv/explanation/gist.hpp"
+#include "scenarios/explain/gist.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/diverged_state.hpp"
-#include "kv/observe/membership.hpp"
-#include "raft/safety/names.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/diverged_state.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 namespace whitewater::kv {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 
 namespace whitewater::kv {
 

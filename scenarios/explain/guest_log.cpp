@@ -1,12 +1,12 @@
 // Finds the lines that another Raft logged while it handled one input.
-#include "kv/explanation/guest_log.hpp"
+#include "scenarios/explain/guest_log.hpp"
 
 #include <fmt/format.h>
 
 #include <map>
 
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::kv {

@@ -1,12 +1,12 @@
 // Compares the versions of the failed server's last two starts.
-#include "kv/explanation/files/other_version.hpp"
+#include "scenarios/explain/other_version.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "kv/trace_schema.hpp"
-#include "sim/base/fault.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::kv {
 

@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "kv/explanation/explanation.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // Lists the events that a finding cites, with a few crashes, faults, and elections around them.
-#include "kv/explanation/own_state_story.hpp"
+#include "scenarios/explain/own_state_story.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <map>
 #include <set>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/files/file_words.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/file_words.hpp"
 
 namespace whitewater::kv {
 

@@ -1,7 +1,7 @@
 // Explains a failure of servers whose state machine, and perhaps whose log, we can't see.
 #pragma once
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // Collects the paths that a store syncs, or changes for its saves.
-#include "kv/explanation/files/state_paths.hpp"
+#include "scenarios/explain/state_paths.hpp"
 
 #include <algorithm>
 #include <string>

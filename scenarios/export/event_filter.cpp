@@ -1,5 +1,5 @@
 // Selects the events of a trace that a filter asks for.
-#include "tools/whitewater/recordings/traces/event_filter.hpp"
+#include "scenarios/export/event_filter.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -12,8 +12,8 @@
 #include <tuple>
 #include <utility>
 
-#include "kv/observe/membership.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
 

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/result.hpp"
 #include "sim/base/time.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

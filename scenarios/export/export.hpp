@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/failure/diagram.hpp"
-#include "sim/trace.hpp"
-#include "sim/trace/json.hpp"
-#include "sim/trace/json_text.hpp"
-#include "tools/whitewater/recordings/traces/event_filter.hpp"
+#include "scenarios/explain/events/diagram.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/trace/files/json.hpp"
+#include "sim/trace/files/json_text.hpp"
+#include "scenarios/export/event_filter.hpp"
 
 namespace whitewater::tools {
 

@@ -1,13 +1,13 @@
 // Writes what the clients of a run saw, for checkers of histories.
 #include <fmt/format.h>
 
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "scenarios/export/export.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

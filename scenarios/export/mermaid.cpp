@@ -1,5 +1,5 @@
 // Writes the events that a filter selects as a sequence diagram.
-#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "scenarios/export/export.hpp"
 
 namespace whitewater::tools {
 

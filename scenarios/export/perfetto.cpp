@@ -7,11 +7,11 @@
 #include <tuple>
 #include <vector>
 
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/observe/membership.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "kv/cluster/observers/membership.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
-#include "tools/whitewater/recordings/traces/export/perfetto_events.hpp"
+#include "scenarios/export/export.hpp"
+#include "scenarios/export/perfetto_events.hpp"
 
 namespace whitewater::tools {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "sim/trace/json_text.hpp"
-#include "tools/whitewater/support/text_buffer.hpp"
+#include "sim/trace/files/json_text.hpp"
+#include "scenarios/export/text_buffer.hpp"
 
 namespace whitewater::tools {
 

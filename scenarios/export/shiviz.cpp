@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
-#include "tools/whitewater/support/text_buffer.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "scenarios/export/export.hpp"
+#include "scenarios/export/text_buffer.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <iterator>
 #include <string>
 
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/json.hpp"
 
 namespace whitewater::tools {
 

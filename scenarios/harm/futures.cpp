@@ -1,7 +1,7 @@
 // Draws the steps that may turn a broken rule into harm.
 
-#include "scenarios/failure/harm/past.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/harm/past.hpp"
+#include "scenarios/swarm/opponent.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

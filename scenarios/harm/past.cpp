@@ -1,15 +1,15 @@
 // Cuts a recorded run at a finding, and reads the state of its servers there.
-#include "scenarios/failure/harm/past.hpp"
+#include "scenarios/harm/past.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/observe/membership.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/search/shrink/liveness_steps.hpp"
-#include "scenarios/search/shrink/plain_steps.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/shrink/liveness_steps.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

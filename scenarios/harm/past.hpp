@@ -4,9 +4,9 @@
 #include <optional>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/search/swarm/opponent/script.hpp"
+#include "scenarios/swarm/opponent_script.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

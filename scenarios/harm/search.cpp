@@ -1,16 +1,16 @@
 // Decides which run with a broken rule to continue next, and which harm to keep.
-#include "scenarios/failure/harm/search.hpp"
+#include "scenarios/harm/search.hpp"
 
 #include <algorithm>
 #include <deque>
 #include <utility>
 
-#include "scenarios/failure/harm/past.hpp"
+#include "scenarios/harm/past.hpp"
 #include "scenarios/language/features.hpp"
-#include "scenarios/runner/observers/forgetful_starts.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

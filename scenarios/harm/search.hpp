@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "scenarios/language/feature_table.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

@@ -14,7 +14,7 @@
 #include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/outcome.hpp"
 #include "scenarios/language/selector.hpp"
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater::scenarios {

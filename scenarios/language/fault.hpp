@@ -1,4 +1,4 @@
-// Steps that inject faults: what happens (sim/base/fault.hpp) and to which nodes.
+// Steps that inject faults: what happens (sim/faults/kinds.hpp) and to which nodes.
 #pragma once
 
 #include <optional>
@@ -7,7 +7,7 @@
 
 #include "scenarios/language/condition.hpp"
 #include "scenarios/language/selector.hpp"
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::scenarios {
 

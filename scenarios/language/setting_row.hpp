@@ -12,7 +12,7 @@
 
 #include "scenarios/language/feature_table.hpp"
 #include "scenarios/language/written.hpp"
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/ratio.hpp"

@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 // A line of a scenario may have several rows. `drop timeout_now` has "drop", "kind of message", and
 // "timeout_now".
 struct StepRow {
-    std::string_view name;          // for a fault, the label of its row in sim/base/fault.hpp
+    std::string_view name;          // for a fault, the label of its row in sim/faults/kinds.hpp
     std::optional<Feature> need{};  // none: every Raft can meet it
     std::string_view instead{};     // what to write for a Raft that lacks `need`
     // An adapter may meet the row without declaring `need`, so only a run shows whether it does.

@@ -1,5 +1,5 @@
 // Decides what each file of a failure holds, and in which order they are written.
-#include "scenarios/failure/folder_writer.hpp"
+#include "scenarios/report/folder_writer.hpp"
 
 #include <fmt/format.h>
 
@@ -7,15 +7,15 @@
 #include <filesystem>
 #include <sstream>
 
-#include "scenarios/failure/report/found_files.hpp"
-#include "scenarios/failure/report/upgrade_verdict.hpp"
-#include "scenarios/failure/saved_json.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/report/saved/found_files.hpp"
+#include "scenarios/report/saved/upgrade_verdict.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/judge/storm.hpp"
-#include "scenarios/runner/judge/trace_judgement.hpp"
-#include "scenarios/runner/report.hpp"
-#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "scenarios/run/storm.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/failure/failure_report.hpp"
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/harm/search.hpp"
-#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/report/markdown/failure_report.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/harm/search.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Reads a folder's shrunk scenario, and judges its trace.
-#include "scenarios/failure/report/saved_explanation.hpp"
+#include "scenarios/report/saved_explanation.hpp"
 
 #include <filesystem>
 
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/trace_judgement.hpp"
-#include "sim/trace/binary.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
+#include "sim/trace/files/binary.hpp"
 
 namespace whitewater::scenarios {
 

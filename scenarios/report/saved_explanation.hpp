@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 
 namespace whitewater::scenarios {
 

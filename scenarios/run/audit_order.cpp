@@ -1,8 +1,8 @@
 // Repeats a run without the audit, our Raft's check of its own steps, to see whether a safety
 // violation follows. The audit changes no event.
-#include "scenarios/runner/judge/audit_order.hpp"
+#include "scenarios/run/audit_order.hpp"
 
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -2,7 +2,7 @@
 // repeats the run without the audit, to see whether a safety violation follows.
 #pragma once
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,19 +3,19 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/adapters/stacks.hpp"
-#include "scenarios/runner/adapters/unmet_steps.hpp"
-#include "scenarios/runner/checks/vacuity_check.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/loop/run_loop.hpp"
-#include "scenarios/runner/observers/checked_files.hpp"
-#include "scenarios/runner/observers/failed_checks.hpp"
-#include "scenarios/runner/observers/figures.hpp"
-#include "scenarios/runner/observers/forgetful_starts.hpp"
-#include "scenarios/runner/observers/history.hpp"
-#include "scenarios/runner/observers/own_files.hpp"
+#include "scenarios/run/observers/stacks.hpp"
+#include "scenarios/run/steps/unmet_steps.hpp"
+#include "scenarios/run/steps/vacuity_check.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/run_loop.hpp"
+#include "scenarios/run/observers/checked_files.hpp"
+#include "scenarios/run/observers/failed_checks.hpp"
+#include "scenarios/run/observers/figures.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
+#include "scenarios/run/observers/history.hpp"
+#include "scenarios/run/observers/own_files.hpp"
 
 namespace whitewater::scenarios {
 

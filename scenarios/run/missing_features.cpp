@@ -1,16 +1,16 @@
 // Finding the first use of each feature that is still missing.
-#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/run/missing_features.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string>
 
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/runner/checks/liveness_phase.hpp"
-#include "scenarios/runner/checks/service_check.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

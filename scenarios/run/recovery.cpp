@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/runner/loop/run_loop.hpp"
+#include "scenarios/run/run_loop.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,11 +1,11 @@
 // Runs a written scenario from its beginning to its end.
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/audit_order.hpp"
-#include "scenarios/runner/loop/run_loop.hpp"
-#include "scenarios/runner/observers/trace_header.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/audit_order.hpp"
+#include "scenarios/run/run_loop.hpp"
+#include "scenarios/run/observers/trace_header.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

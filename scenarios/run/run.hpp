@@ -13,10 +13,10 @@
 #include "kv/cluster/cluster.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/checks/run_limits.hpp"
-#include "scenarios/runner/exemption.hpp"
+#include "scenarios/run/setup/run_options.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

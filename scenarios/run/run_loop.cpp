@@ -1,14 +1,14 @@
 // Advances the world and the steps, and decides when a run is over.
-#include "scenarios/runner/loop/run_loop.hpp"
+#include "scenarios/run/run_loop.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/storm.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/storm.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

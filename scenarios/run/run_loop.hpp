@@ -8,15 +8,15 @@
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/runner/adapters/fitted_scenario.hpp"
-#include "scenarios/runner/checks/liveness_phase.hpp"
-#include "scenarios/runner/checks/run_limits.hpp"
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/observers/feature_watch.hpp"
-#include "scenarios/runner/observers/state_differences.hpp"
-#include "scenarios/runner/run.hpp"
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/steps/fitted_scenario.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
+#include "scenarios/run/setup/run_options.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
+#include "scenarios/run/observers/state_differences.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

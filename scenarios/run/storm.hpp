@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

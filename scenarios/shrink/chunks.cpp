@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

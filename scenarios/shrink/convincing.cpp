@@ -1,12 +1,12 @@
 // Compares findings, and proposes variants of a failing scenario that are easier to believe.
-#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/shrink/convincing.hpp"
 
 #include <algorithm>
 #include <set>
 #include <string>
 #include <utility>
 
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

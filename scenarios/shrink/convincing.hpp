@@ -53,8 +53,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/shrink/draft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Converts between scenarios and drafts.
-#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/shrink/draft.hpp"
 
 #include <utility>
 

@@ -1,5 +1,5 @@
 // Reads the repairs, faults, and operations of the liveness phase from the trace.
-#include "scenarios/search/shrink/liveness_steps.hpp"
+#include "scenarios/shrink/liveness_steps.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <string>
 
 #include "kv/cluster/workload.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios {
 

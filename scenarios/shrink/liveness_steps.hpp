@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/shrink/draft.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

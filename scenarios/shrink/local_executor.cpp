@@ -1,10 +1,10 @@
 // Runs scenarios one after another.
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 
 #include <algorithm>
 #include <exception>
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,8 +4,8 @@
 #include <functional>
 #include <vector>
 
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,17 +1,17 @@
 // Reads the steps from the trace of the run, which has each fault and operation.
-#include "scenarios/search/shrink/plain_steps.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
 
 #include <map>
 #include <set>
 #include <string>
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/step_sequence.hpp"
-#include "sim/fault.hpp"
+#include "scenarios/run/steps/step_sequence.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,8 +10,8 @@
 #include <variant>
 
 #include "scenarios/language/features.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/shrink/shrinker.hpp"
+#include "scenarios/swarm/chain.hpp"
 
 namespace whitewater::scenarios {
 

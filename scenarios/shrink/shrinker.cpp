@@ -1,17 +1,17 @@
 // The order in which a scenario is simplified, and the search for the first simpler one that fails.
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/observers/forgetful_starts.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/shrink/liveness_steps.hpp"
-#include "scenarios/search/shrink/simpler.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/liveness_steps.hpp"
+#include "scenarios/shrink/simpler.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -22,10 +22,10 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/shrink/draft.hpp"
-#include "scenarios/search/shrink/plain_steps.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/shrink/draft.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Wraps the comment, and prints the scenario in canonical form.
-#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string_view>
 
-#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/shrink/draft.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

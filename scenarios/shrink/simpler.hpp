@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <vector>
 
-#include "scenarios/search/shrink/draft.hpp"
+#include "scenarios/shrink/draft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,6 +1,6 @@
 // Removes machines and restores the defaults of settings.
 #include "scenarios/language/fault_selectors.hpp"
-#include "scenarios/search/shrink/simpler.hpp"
+#include "scenarios/shrink/simpler.hpp"
 
 namespace whitewater::scenarios {
 

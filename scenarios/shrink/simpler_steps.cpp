@@ -6,8 +6,8 @@
 
 #include "kv/cluster/workload.hpp"
 #include "scenarios/language/fault_selectors.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/shrink/simpler.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/simpler.hpp"
 
 namespace whitewater::scenarios {
 

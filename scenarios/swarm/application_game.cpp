@@ -3,7 +3,7 @@
 //
 // Each round gives the servers a little work, and disturbs one of them. Most games have no load in
 // the background, because the next write often repairs or hides what has gone wrong.
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

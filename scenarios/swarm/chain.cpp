@@ -1,8 +1,8 @@
 // Draws the dials of a chain, and strings its freezes, operations, and reads together.
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/swarm/chain.hpp"
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
 

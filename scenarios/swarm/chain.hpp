@@ -56,8 +56,8 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/search/swarm/opponent/script.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/opponent_script.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

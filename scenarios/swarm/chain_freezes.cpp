@@ -1,6 +1,6 @@
 // The freezes of a chain. Each keeps a part of the cluster in the past, and most let the rest go
 // on.
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/swarm/chain.hpp"
 
 namespace whitewater::scenarios {
 

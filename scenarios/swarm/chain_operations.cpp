@@ -1,7 +1,7 @@
 // The operations of a chain. Each is likely to change the cluster within a round trip or two.
 #include <algorithm>
 
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/swarm/chain.hpp"
 
 namespace whitewater::scenarios {
 

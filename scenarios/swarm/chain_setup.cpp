@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/runner/save_time.hpp"
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/swarm/chain.hpp"
 
 namespace whitewater::scenarios {
 

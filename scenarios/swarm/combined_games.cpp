@@ -1,6 +1,6 @@
 // Attacks that span several terms. Independent random choices for each term would rarely produce
 // them.
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // The game in which an operator forces a new cluster.
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

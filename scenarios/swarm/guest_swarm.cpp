@@ -1,7 +1,7 @@
 // Describes a guest to the swarm.
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Starts procedures of several steps, such as a transfer or a snapshot, and interrupts them.
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

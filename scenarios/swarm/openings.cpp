@@ -1,13 +1,13 @@
 // Picks a handwritten scenario to begin a run with, and varies its settings, steps, and end.
-#include "scenarios/search/swarm/openings.hpp"
+#include "scenarios/swarm/openings.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/runner/save_time.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
-#include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
 

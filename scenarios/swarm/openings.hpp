@@ -8,7 +8,7 @@
 #include <span>
 #include <string_view>
 
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 
 #include <cstdint>
 
-#include "scenarios/search/swarm/opponent/script.hpp"
+#include "scenarios/swarm/opponent_script.hpp"
 
 namespace whitewater::scenarios {
 

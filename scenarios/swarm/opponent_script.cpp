@@ -1,10 +1,10 @@
 // Writes the basic steps of an opponent.
-#include "scenarios/search/swarm/opponent/script.hpp"
+#include "scenarios/swarm/opponent_script.hpp"
 
 #include <algorithm>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

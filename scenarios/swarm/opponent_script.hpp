@@ -11,7 +11,7 @@
 #include <utility>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/search/swarm/draws.hpp"
+#include "scenarios/swarm/draws.hpp"
 
 namespace whitewater::scenarios {
 

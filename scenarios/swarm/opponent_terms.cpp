@@ -1,6 +1,6 @@
 // Writes the steps of one term of a scripted attack: an election, the leader's work, and its end.
 
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,17 +1,17 @@
 // Puts a random setup, random steps, and the steps of the base together.
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/swarm/chains/chain.hpp"
-#include "scenarios/search/swarm/openings.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
-#include "scenarios/search/swarm/rot.hpp"
-#include "scenarios/search/swarm/shares.hpp"
-#include "scenarios/search/swarm/upgrades.hpp"
+#include "scenarios/swarm/chain.hpp"
+#include "scenarios/swarm/openings.hpp"
+#include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/rot.hpp"
+#include "scenarios/swarm/shares.hpp"
+#include "scenarios/swarm/upgrades.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

@@ -15,7 +15,7 @@
 
 #include "scenarios/language/features.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/search/swarm/draws.hpp"
+#include "scenarios/swarm/draws.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,8 +6,8 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/save_time.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
-#include "scenarios/search/swarm/rot.hpp"
-#include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "scenarios/swarm/rot.hpp"
+#include "scenarios/swarm/shares.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Draws the steps that damage a guest's own files.
-#include "scenarios/search/swarm/rot.hpp"
+#include "scenarios/swarm/rot.hpp"
 
 #include <fmt/format.h>
 

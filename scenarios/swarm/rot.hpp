@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

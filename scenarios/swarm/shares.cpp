@@ -1,5 +1,5 @@
 // Estimates the events of a scenario, and compares them with its allowance.
-#include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/swarm/shares.hpp"
 
 #include <algorithm>
 

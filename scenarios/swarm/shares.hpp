@@ -9,7 +9,7 @@
 // The events are estimated from the text, so a seed's scenario depends on no other run.
 #pragma once
 
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

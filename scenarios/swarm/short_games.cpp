@@ -4,7 +4,7 @@
 // whatever was stuck.
 #include <vector>
 
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

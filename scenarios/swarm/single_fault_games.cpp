@@ -4,7 +4,7 @@
 // a message by counting. They are also the cheapest runs of the swarm.
 #include <vector>
 
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 // state is compared with what it had promised, so one server is enough to show a bug. There is no
 // background load, because the sync of the next append would often save what the store forgot to
 // sync.
-#include "scenarios/search/swarm/opponent/opponent.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 namespace whitewater::scenarios {
 

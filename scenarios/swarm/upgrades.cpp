@@ -1,5 +1,5 @@
 // Draws which servers are upgraded, in which order, and between which steps.
-#include "scenarios/search/swarm/upgrades.hpp"
+#include "scenarios/swarm/upgrades.hpp"
 
 #include <algorithm>
 #include <utility>

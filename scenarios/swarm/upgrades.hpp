@@ -8,7 +8,7 @@
 // disk.
 #pragma once
 
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 #include <charconv>
 #include <sstream>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::testing {

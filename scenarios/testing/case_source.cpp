@@ -3,8 +3,8 @@
 
 #include <whitewater/detail/ended_run.hpp>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"

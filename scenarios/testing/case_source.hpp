@@ -7,7 +7,7 @@
 #include <string>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::test::detail {
 

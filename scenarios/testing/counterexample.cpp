@@ -7,17 +7,17 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenarios/failure/folder_writer.hpp"
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/failure/report/found_files.hpp"
-#include "scenarios/failure/report/saved_explanation.hpp"
-#include "scenarios/failure/saved_defaults.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/report/folder_writer.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/saved/found_files.hpp"
+#include "scenarios/report/saved_explanation.hpp"
+#include "scenarios/report/saved/saved_defaults.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/shrink_progress.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 namespace whitewater::testing {
 

@@ -6,10 +6,10 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/project/retry.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/triage/project/retry.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::testing {
 

@@ -5,7 +5,7 @@
 
 #include <cstdlib>
 
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "sim/base/printable.hpp"
 

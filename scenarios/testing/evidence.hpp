@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/case_source.hpp"
 
 namespace whitewater::test::detail {

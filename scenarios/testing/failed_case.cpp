@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
-#include "scenarios/testing/live/start.hpp"
+#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "sim/base/lines.hpp"

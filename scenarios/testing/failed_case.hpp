@@ -6,7 +6,7 @@
 #include <string>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/case_source.hpp"
 
 namespace whitewater::test::detail {

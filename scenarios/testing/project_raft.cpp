@@ -9,10 +9,10 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/failure/project/project.hpp"
-#include "scenarios/failure/words.hpp"
-#include "scenarios/programs/pipe.hpp"
-#include "scenarios/programs/shared_object.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/shared_object.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/evidence.hpp"

@@ -4,12 +4,12 @@
 #include <csignal>
 #include <stdexcept>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/programs/pipe.hpp"
-#include "scenarios/programs/shared_object.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/missing_features.hpp"
+#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/shared_object.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/missing_features.hpp"
 #include "scenarios/testing/test_project.hpp"
 
 namespace whitewater::testing {

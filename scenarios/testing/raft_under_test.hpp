@@ -7,10 +7,10 @@
 #include <vector>
 #include <whitewater/detail/scenario_tests.hpp>
 
-#include "scenarios/failure/saved_options.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::testing {
 

@@ -1,5 +1,5 @@
 // The cases of holds_for_*: the scenarios of the swarm, or those of a test's own generator.
-#include "scenarios/runner/overrides.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"

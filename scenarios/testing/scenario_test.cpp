@@ -12,7 +12,7 @@
 #include <whitewater/detail/scenario_tests.hpp>
 
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/project_raft.hpp"

@@ -1,12 +1,12 @@
 // Parses a test's setup, and adds the project's settings and options that it leaves open.
-#include "scenarios/testing/live/start.hpp"
+#include "scenarios/testing/start.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "scenarios/language/hints/hints.hpp"
-#include "scenarios/runner/overrides.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 

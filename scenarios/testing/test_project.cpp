@@ -4,8 +4,8 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "scenarios/failure/triage/known_causes.hpp"
-#include "scenarios/runner/overrides.hpp"
+#include "scenarios/triage/known_causes.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/counterexample.hpp"
 
 namespace whitewater::testing {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/project/retry.hpp"
+#include "scenarios/triage/project/retry.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 
 namespace whitewater::scenarios {

@@ -56,8 +56,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Counts the runs that fit each listed bug, and stops matching them once they are too frequent.
-#include "scenarios/failure/triage/bug_list.hpp"
+#include "scenarios/triage/bug_list.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/failure/common_name.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
 
 namespace whitewater::scenarios {
 

@@ -15,8 +15,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/project/known_bug.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,10 +1,10 @@
 // Repeats the change's runs with the base, and compares the base's failures with the change.
-#include "scenarios/failure/triage/change_effects.hpp"
+#include "scenarios/triage/change_effects.hpp"
 
 #include <algorithm>
 
-#include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/failure/triage/comparison.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/triage/comparison.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

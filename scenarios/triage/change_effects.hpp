@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/triage/version.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,11 +1,11 @@
 // Divides a budget of simulated events among the failures that a change may have brought. Those
 // with short runs, and those that look new, go first.
-#include "scenarios/failure/triage/comparison.hpp"
+#include "scenarios/triage/comparison.hpp"
 
 #include <algorithm>
 #include <bit>
 
-#include "scenarios/failure/triage/trial_outcome.hpp"
+#include "scenarios/triage/trial_outcome.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "scenarios/failure/triage/trial_repeater.hpp"
+#include "scenarios/triage/trial_repeater.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Sets the known failures of each run aside, and holds the run until its others are settled.
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 
 #include <algorithm>
 #include <span>

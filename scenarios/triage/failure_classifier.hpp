@@ -35,13 +35,13 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/report/upgrade_verdict.hpp"
-#include "scenarios/failure/triage/bug_list.hpp"
-#include "scenarios/failure/triage/change_effects.hpp"
-#include "scenarios/failure/triage/comparison.hpp"
-#include "scenarios/failure/triage/known_causes.hpp"
-#include "scenarios/failure/triage/variants.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/report/saved/upgrade_verdict.hpp"
+#include "scenarios/triage/bug_list.hpp"
+#include "scenarios/triage/change_effects.hpp"
+#include "scenarios/triage/comparison.hpp"
+#include "scenarios/triage/known_causes.hpp"
+#include "scenarios/triage/variants.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 #include "scenarios/verdict/rare_failures.hpp"
 
 namespace whitewater::scenarios {

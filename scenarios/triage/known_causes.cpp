@@ -1,5 +1,5 @@
 // Matches a failure with the causes that a project has recorded, and watches their rates.
-#include "scenarios/failure/triage/known_causes.hpp"
+#include "scenarios/triage/known_causes.hpp"
 
 #include <fmt/format.h>
 

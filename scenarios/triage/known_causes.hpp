@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/project/retry.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "scenarios/triage/project/retry.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,9 +1,9 @@
 // Compares the IDs of findings, and the places of crashes.
-#include "scenarios/failure/triage/same_failure.hpp"
+#include "scenarios/triage/same_failure.hpp"
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 namespace whitewater::scenarios {
 

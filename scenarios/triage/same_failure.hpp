@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 // network has healed. Without the `heal`, it still times out, but then with each version alone,
 // too. One trial doesn't show that: with a lucky seed, a stale leader satisfies the `await`. So the
 // shorter scenario is classified by the same rules as the original one, with a smaller budget.
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 
 namespace whitewater::scenarios {
 

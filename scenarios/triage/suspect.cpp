@@ -1,12 +1,12 @@
 // Scores the runs of two versions of a Raft with the same seeds.
-#include "scenarios/failure/triage/suspect.hpp"
+#include "scenarios/triage/suspect.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <bit>
 
-#include "scenarios/failure/triage/trial_outcome.hpp"
+#include "scenarios/triage/trial_outcome.hpp"
 
 namespace whitewater::scenarios {
 

@@ -18,8 +18,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/same_failure.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/triage/same_failure.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,10 +1,10 @@
 // Tells a run that lacks a failure from one that never got far enough to have it.
-#include "scenarios/failure/triage/trial_outcome.hpp"
+#include "scenarios/triage/trial_outcome.hpp"
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/failure/triage/same_failure.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/triage/same_failure.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,7 +7,7 @@
 
 #include <utility>
 
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/triage/version.hpp"
 
 namespace whitewater::scenarios {
 

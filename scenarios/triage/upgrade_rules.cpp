@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 
 namespace whitewater::scenarios {
 

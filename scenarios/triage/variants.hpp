@@ -4,8 +4,8 @@
 #include <memory>
 #include <optional>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "scenarios/triage/version.hpp"
 
 namespace whitewater::scenarios {
 

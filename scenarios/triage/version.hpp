@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/suspect.hpp"
+#include "scenarios/triage/suspect.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Parses what a crashing program prints, with one reader for each language or runtime.
-#include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/verdict/crash.hpp"
 
 #include <fmt/format.h>
 

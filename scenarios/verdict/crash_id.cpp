@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {

@@ -1,6 +1,6 @@
 // Every way in which a failure doesn't count, or a check is left out.
 //
-// CI reads only the exit code, so these laws join those of raft/judge/table.cpp:
+// CI reads only the exit code, so these laws join those of raft/invariants/judge/table.cpp:
 //
 //   5. Fail closed. A command exits with 0 only if each run has passed, or has an excuse from this
 //      table. A note or a warning doesn't repair a wrong exit code.
@@ -93,8 +93,8 @@ constexpr ExcuseRow excuse_table[] = {
      .ground = consent,
      .when = "`parts=` leaves out a part of MIT's lab",
      .then = "the scenarios of that part are skipped",
-     .test_of_broken_raft = "tests/tools/go/lab/project",
-     .test_of_correct_raft = "tests/tools/go/lab/project"},
+     .test_of_broken_raft = "tests/tools/kits/go/lab/project",
+     .test_of_correct_raft = "tests/tools/kits/go/lab/project"},
 
     // -- What the adapter has declared, or leaves out ---------------------------------------------
 
@@ -147,7 +147,7 @@ constexpr ExcuseRow excuse_table[] = {
 
     {.ids = "",
      .ground = evidence,
-     .when = "a run breaks a rule in a way that can do no harm (raft/judge/table.cpp)",
+     .when = "a run breaks a rule in a way that can do no harm (raft/invariants/judge/table.cpp)",
      .then = "it gets advice or a warning, and passes",
      .test_of_broken_raft = "CommitHabits.AMatchIndexMayBeWrongUnlessItCanLeadToAWrongCommit",
      .test_of_correct_raft = "Run.WarnsOfAnUnobservedViolationAndFailsIfStrict"},

@@ -1,5 +1,5 @@
 // Lists and prints exemptions: the checks, findings, and demands that didn't count in a run.
-#include "scenarios/runner/exemption.hpp"
+#include "scenarios/verdict/exemption.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "raft/judge/table.hpp"
+#include "raft/invariants/judge/table.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/evidence.hpp"
+#include "raft/invariants/safety/evidence.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Converts between violations, findings, and the findings of a trace.
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <new>
 #include <utility>
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/old_signatures.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
+#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/subcase.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "raft/consensus.hpp"
-#include "raft/safety/findings.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/verdict/verdict.hpp"
 #include "sim/base/check_failure.hpp"
-#include "sim/trace.hpp"
-#include "sim/world.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::scenarios {
 

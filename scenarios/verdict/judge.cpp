@@ -1,16 +1,16 @@
-// Decides which findings fail a run, by the table in raft/judge and the list of known findings.
-#include "scenarios/runner/judge/judge.hpp"
+// Decides which findings fail a run, by the table in raft/invariants/judge and the list of known findings.
+#include "scenarios/verdict/judge.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "raft/safety/known/follows.hpp"
-#include "raft/safety/old_signatures.hpp"
-#include "scenarios/runner/checks/liveness_phase.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

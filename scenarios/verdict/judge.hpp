@@ -1,14 +1,14 @@
-// Turns what the observers of a run have found into its verdict, by the table in raft/judge.
+// Turns what the observers of a run have found into its verdict, by the table in raft/invariants/judge.
 #pragma once
 
 #include <functional>
 #include <set>
 #include <string>
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/safety.hpp"
-#include "scenarios/runner/checks/recovery_limit.hpp"
-#include "scenarios/runner/run.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/safety.hpp"
+#include "scenarios/run/liveness/recovery_limit.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

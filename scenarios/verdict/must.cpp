@@ -1,8 +1,8 @@
 // Compares a run with the `must violate` line of its scenario.
 #include <algorithm>
 
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

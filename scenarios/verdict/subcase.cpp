@@ -1,11 +1,11 @@
 // The names of the subcases, and the phrases that mark them in files without those names.
-#include "scenarios/runner/judge/subcase.hpp"
+#include "scenarios/verdict/subcase.hpp"
 
 #include <array>
 #include <utility>
 
-#include "raft/safety/logged_read.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "raft/invariants/safety/logged_read.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {

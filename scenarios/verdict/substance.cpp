@@ -1,13 +1,13 @@
 // Finds the checks and features that no run has exercised, and describes them.
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/verdict/substance.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <vector>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
 #include "scenarios/verdict/excuses.hpp"
 #include "sim/base/printable.hpp"
 

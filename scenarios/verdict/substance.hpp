@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Adds runs to their groups, and lets runs pass whose failures don't count.
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/observers/own_files.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/run/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,12 +7,12 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/judge/fact_set.hpp"
-#include "raft/safety/names.hpp"
-#include "raft/types.hpp"
+#include "raft/invariants/judge/fact_set.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "raft/interface/types.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/time.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 
@@ -51,7 +51,7 @@ enum class Subcase : std::uint8_t {
 // One thing that went wrong in a run.
 struct Finding {
     Verdict verdict{};
-    std::string name;       // what failed: "election_safety", "await", "invariant:raft/log.cpp"
+    std::string name;       // what failed: "election_safety", "await", "invariant:raft/core/log.cpp"
     std::string sentence;   // what happened
     std::string signature;  // what earlier versions printed in place of the ID
     Time at;

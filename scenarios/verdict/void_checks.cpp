@@ -1,12 +1,12 @@
 // Finds the lost disks of a run or a trace, and describes them.
-#include "scenarios/runner/checks/void_checks.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 
-#include "kv/observe/offline.hpp"
+#include "kv/cluster/observers/offline.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/exemption.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

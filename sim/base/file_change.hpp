@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/bytes.hpp"
-#include "sim/base/disk/file_pattern.hpp"
+#include "sim/base/file_pattern.hpp"
 
 namespace whitewater {
 

@@ -1,5 +1,5 @@
 // Matches and prints patterns of files.
-#include "sim/base/disk/file_pattern.hpp"
+#include "sim/base/file_pattern.hpp"
 
 #include "sim/base/printable.hpp"
 

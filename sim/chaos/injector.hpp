@@ -8,13 +8,13 @@
 #include <variant>
 #include <vector>
 
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/time.hpp"
-#include "sim/fault.hpp"
-#include "sim/world.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

@@ -7,7 +7,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/disk/file_image.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::sim {
 

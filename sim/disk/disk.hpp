@@ -10,9 +10,9 @@
 #include "sim/base/prng.hpp"
 #include "sim/base/time.hpp"
 #include "sim/disk/file_image.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 #include "sim/network/repeat_counter.hpp"
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // The text of injected faults.
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 #include <fmt/format.h>
 

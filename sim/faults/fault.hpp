@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

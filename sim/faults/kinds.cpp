@@ -1,5 +1,5 @@
 // Finds the row of a fault, and prints it.
-#include "sim/base/fault.hpp"
+#include "sim/faults/kinds.hpp"
 
 #include <fmt/format.h>
 

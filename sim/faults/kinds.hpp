@@ -3,7 +3,7 @@
 // A fault says what happens. Scenario steps, chaos clauses, and the simulator each add where it
 // happens: a selector, randomly chosen nodes, or a set of nodes.
 //
-// A new fault of machines needs its type and its row here, its effect in sim/machine_faults.cpp,
+// A new fault of machines needs its type and its row here, its effect in sim/world/machine_faults.cpp,
 // and what it needs from a Raft in scenarios/language/step_table.hpp.
 //
 // Amounts are ranges because chaos draws them. The simulator and scenario steps use ranges of one
@@ -17,7 +17,7 @@
 #include <string_view>
 #include <variant>
 
-#include "sim/base/disk/file_pattern.hpp"
+#include "sim/base/file_pattern.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
@@ -229,7 +229,7 @@ struct FaultRow {
         is_manual,   // like is_instant, but chaos has no such clause
     };
     // The swarm adds this chaos clause to one of `rarity` phases. `key` names its random draws.
-    // scenarios/search/swarm/random_steps.cpp fills in the braces.
+    // scenarios/swarm/random_steps.cpp fills in the braces.
     struct Swarm {
         std::string_view key{};
         std::uint64_t rarity = 0;  // 0: never

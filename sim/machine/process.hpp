@@ -4,12 +4,12 @@
 #include <cstdint>
 
 #include "sim/base/bytes.hpp"
-#include "sim/base/disk/file_change.hpp"
-#include "sim/base/fault.hpp"
+#include "sim/base/file_change.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/stream.hpp"
 #include "sim/base/time.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -11,11 +11,11 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/base/time.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 #include "sim/network/repeat_counter.hpp"
-#include "sim/process.hpp"
-#include "sim/trace.hpp"
-#include "sim/world.hpp"
+#include "sim/machine/process.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // Finds and adds the named values (details) of a trace's events.
-#include "sim/details.hpp"
+#include "sim/trace/details.hpp"
 
 #include <algorithm>
 

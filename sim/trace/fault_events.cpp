@@ -1,6 +1,6 @@
 // Converts between a fault and the label and details of its events.
 #include "sim/base/overloaded.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::sim {
 

@@ -6,7 +6,7 @@
 #include <charconv>
 
 #include "sim/base/utf8.hpp"
-#include "sim/trace/invariants.hpp"
+#include "sim/trace/files/invariants.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // The fingerprint, the Collector, and the simulator's schema.
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 #include <algorithm>
 
@@ -7,7 +7,7 @@
 
 #include "sim/base/printable.hpp"
 #include "sim/base/shared_texts.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::sim {
 

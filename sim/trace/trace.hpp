@@ -13,7 +13,7 @@
 #include "sim/base/hash.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
-#include "sim/details.hpp"
+#include "sim/trace/details.hpp"
 
 namespace whitewater {
 class SharedTexts;

@@ -1,5 +1,5 @@
 // Conversion between true and local time in integer arithmetic.
-#include "sim/clock.hpp"
+#include "sim/world/clock.hpp"
 
 #include <algorithm>
 

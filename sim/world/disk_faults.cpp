@@ -1,7 +1,7 @@
 // Disks that fail, are full or slow, rot, or are wiped, and the machines that halt because of it.
 #include <algorithm>
 
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // Inserts events into the calendar and removes them.
-#include "sim/event_queue.hpp"
+#include "sim/world/event_queue.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -8,13 +8,13 @@
 #include <utility>
 #include <vector>
 
-#include "sim/clock.hpp"
+#include "sim/world/clock.hpp"
 #include "sim/disk/disk.hpp"
-#include "sim/event_queue.hpp"
-#include "sim/fault.hpp"
-#include "sim/process.hpp"
-#include "sim/trace.hpp"
-#include "sim/world.hpp"
+#include "sim/world/event_queue.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/machine/process.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

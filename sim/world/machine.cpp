@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/base/check.hpp"
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

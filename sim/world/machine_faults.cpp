@@ -1,6 +1,6 @@
 // Applies faults to machines and undoes them.
 #include "sim/base/check.hpp"
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

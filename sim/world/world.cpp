@@ -1,10 +1,10 @@
 // The public interface of World.
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 #include <algorithm>
 
 #include "sim/base/check.hpp"
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

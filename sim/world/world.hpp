@@ -13,9 +13,9 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
-#include "sim/fault.hpp"
-#include "sim/process.hpp"
-#include "sim/trace.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/machine/process.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // Executes the events of a run.
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

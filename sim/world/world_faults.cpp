@@ -1,5 +1,5 @@
 // Injects faults and ends them.
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

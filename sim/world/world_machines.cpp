@@ -1,8 +1,8 @@
 // Starts, crashes, pauses, and resumes machines, and manages their clocks and timers.
 #include <algorithm>
 
-#include "sim/disk/files/file_record.hpp"
-#include "sim/world_state.hpp"
+#include "sim/disk/file_system/file_record.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

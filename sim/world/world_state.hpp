@@ -11,11 +11,11 @@
 #include <vector>
 
 #include "sim/base/check_failure.hpp"
-#include "sim/event_queue.hpp"
-#include "sim/host.hpp"
+#include "sim/world/event_queue.hpp"
+#include "sim/world/host.hpp"
 #include "sim/network/network.hpp"
-#include "sim/slab.hpp"
-#include "sim/world.hpp"
+#include "sim/world/slab.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

@@ -6,9 +6,9 @@
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/campaign/workers/keep_memory.hpp"
 
 namespace whitewater {

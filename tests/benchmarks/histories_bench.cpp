@@ -3,10 +3,10 @@
 #include <benchmark/benchmark.h>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
-#include "kv/observe/real_time_order_checker.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "kv/cluster/observers/real_time_order_checker.hpp"
 #include "sim/base/check.hpp"
-#include "tests/kv/linearizability/known_logs.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
 
 namespace whitewater::linearizability {

@@ -3,11 +3,11 @@
 
 #include <variant>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "raft/storage/storage.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/prng.hpp"
-#include "sim/event_queue.hpp"
+#include "sim/world/event_queue.hpp"
 
 namespace whitewater {
 namespace {

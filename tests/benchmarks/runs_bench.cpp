@@ -6,7 +6,7 @@
 #include <string>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/check.hpp"
 #include "tests/support/project_file.hpp"
 

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 #include "tests/dialects/server.hpp"
 
 namespace whitewater::dialects {

@@ -12,7 +12,7 @@
 
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "sim/base/hash.hpp"
 #include "tests/dialects/exceptions.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 #include <variant>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "raft/guest/adapter.hpp"
 #include "tests/dialects/spoken.hpp"
 

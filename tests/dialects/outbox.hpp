@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 #include "tests/dialects/saves.hpp"
 
 namespace whitewater::dialects {

@@ -9,11 +9,11 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/totals/tally.hpp"
-#include "scenarios/search/budgets/run_meter.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "scenarios/advice/run_meter.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "tests/dialects/adapter.hpp"
 #include "tests/dialects/spoken.hpp"

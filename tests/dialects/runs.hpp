@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
 #include "tests/dialects/dialect.hpp"
 
 namespace whitewater::dialects {

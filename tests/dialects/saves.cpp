@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include "kv/command.hpp"
+#include "kv/store/command.hpp"
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 #include "tests/dialects/spoken.hpp"
 
 namespace whitewater::dialects {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 namespace whitewater::dialects {
 

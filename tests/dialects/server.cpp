@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 
 namespace whitewater::dialects {
 

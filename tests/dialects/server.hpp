@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 #include "tests/dialects/outbox.hpp"
 #include "tests/dialects/saves.hpp"
 #include "tests/dialects/spoken.hpp"

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/configuration_log.hpp"
+#include "raft/core/configuration_log.hpp"
 #include "tests/dialects/dialect.hpp"
 
 namespace whitewater::dialects {

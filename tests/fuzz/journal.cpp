@@ -1,8 +1,8 @@
 // Fuzzes the journals of real servers. They are refused, or merged into a valid trace.
 #include "sim/base/check.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tests/fuzz/fuzz.hpp"
-#include "tools/whitewater/recordings/traces/journals/merge.hpp"
+#include "tools/importers/journals/merge.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace whitewater;

@@ -11,16 +11,16 @@
 #include <iterator>
 #include <string>
 
-#include "kv/command.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/codec.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/run.hpp"
+#include "kv/store/command.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/server/codec.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/check.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/files/json.hpp"
 #include "tests/fuzz/storage_harness.hpp"
 
 namespace whitewater::fuzz {

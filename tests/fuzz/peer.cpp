@@ -1,7 +1,7 @@
 // Fuzzes what another server sends: its frames, and the commands and answers in them. The target
 // `codec` has the messages of Raft.
-#include "kv/store.hpp"
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/store.hpp"
+#include "kv/store/transaction.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tools/server/disk/starts.hpp"

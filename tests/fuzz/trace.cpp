@@ -2,20 +2,20 @@
 // can read.
 #include <nlohmann/json.hpp>
 
-#include "kv/explanation/explanation.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/file.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/files/file.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/fuzz/trace_checksums.hpp"
-#include "tools/whitewater/recordings/traces/diff/diff.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
-#include "tools/whitewater/recordings/traces/show/show.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
+#include "scenarios/export/export.hpp"
+#include "tools/whitewater/traces/show.hpp"
 
 namespace whitewater::fuzz {
 namespace {

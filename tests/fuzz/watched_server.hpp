@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/server.hpp"
+#include "raft/server/server.hpp"
 
 namespace whitewater::fuzz {
 

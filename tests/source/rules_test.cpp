@@ -22,34 +22,34 @@ std::string repeated(int times, std::string_view line) {
 }
 
 TEST(DependencyRule, FindsIncludesOfHigherLayers) {
-    EXPECT_EQ(found(broken_dependencies, "raft/log.cpp", "\n#include \"sim/world.hpp\"\n"),
-              "raft/log.cpp:2: raft/ must not include \"sim/world.hpp\"\n");
+    EXPECT_EQ(found(broken_dependencies, "raft/core/log.cpp", "\n#include \"sim/world/world.hpp\"\n"),
+              "raft/core/log.cpp:2: raft/ must not include \"sim/world/world.hpp\"\n");
     const auto breaks = [](std::string path, const std::string& header) {
         return !found(broken_dependencies, std::move(path), "#include \"" + header + "\"\n")
                     .empty();
     };
-    EXPECT_TRUE(breaks("sim/base/time.hpp", "sim/world.hpp"));
-    EXPECT_TRUE(breaks("sim/world.cpp", "raft/raft.hpp"));
-    EXPECT_TRUE(breaks("sim/world.cpp", "sim/trace/binary.hpp"));
-    EXPECT_TRUE(breaks("kv/store.cpp", "scenarios/language/step.hpp"));
-    EXPECT_TRUE(breaks("kv/linearizability/search.cpp", "kv/store.hpp"));
+    EXPECT_TRUE(breaks("sim/base/time.hpp", "sim/world/world.hpp"));
+    EXPECT_TRUE(breaks("sim/world/world.cpp", "raft/core/raft.hpp"));
+    EXPECT_TRUE(breaks("sim/world/world.cpp", "sim/trace/files/binary.hpp"));
+    EXPECT_TRUE(breaks("kv/store/store.cpp", "scenarios/language/step.hpp"));
+    EXPECT_TRUE(breaks("kv/linearizability/search.cpp", "kv/store/store.hpp"));
     EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "kv/cluster/cluster.hpp"));
     EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "tools/whitewater/main.hpp"));
     EXPECT_TRUE(breaks("tools/whitewater/main.cpp", "tests/support/transcript.hpp"));
-    EXPECT_TRUE(breaks("raft/log.cpp", "log.hpp")) << "not from the project's root";
+    EXPECT_TRUE(breaks("raft/core/log.cpp", "log.hpp")) << "not from the project's root";
 }
 
 TEST(DependencyRule, AllowsIncludesOfLowerLayers) {
     const auto keeps = [](std::string path, const std::string& header) {
         return found(broken_dependencies, std::move(path), "#include \"" + header + "\"\n").empty();
     };
-    EXPECT_TRUE(keeps("sim/world.cpp", "sim/base/time.hpp"));
-    EXPECT_TRUE(keeps("raft/log.cpp", "sim/base/ids.hpp"));
-    EXPECT_TRUE(keeps("kv/replica.cpp", "raft/raft.hpp"));
-    EXPECT_TRUE(keeps("kv/cluster/cluster.cpp", "sim/world.hpp"));
+    EXPECT_TRUE(keeps("sim/world/world.cpp", "sim/base/time.hpp"));
+    EXPECT_TRUE(keeps("raft/core/log.cpp", "sim/base/ids.hpp"));
+    EXPECT_TRUE(keeps("kv/store/replica.cpp", "raft/core/raft.hpp"));
+    EXPECT_TRUE(keeps("kv/cluster/cluster.cpp", "sim/world/world.hpp"));
     EXPECT_TRUE(keeps("scenarios/runner/runner.cpp", "kv/cluster/cluster.hpp"));
     EXPECT_TRUE(keeps("tools/whitewater/run.cpp", "scenarios/runner/runner.hpp"));
-    EXPECT_TRUE(keeps("tests/kv/store_test.cpp", "kv/store.hpp"));
+    EXPECT_TRUE(keeps("tests/kv/store/store_test.cpp", "kv/store/store.hpp"));
 }
 
 TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
@@ -83,16 +83,16 @@ TEST(DependencyRule, AllowsSystemHeadersOnlyInTheirLayers) {
     const auto breaks = [](std::string path, const std::string& header) {
         return !found(broken_dependencies, std::move(path), "#include <" + header + ">\n").empty();
     };
-    EXPECT_TRUE(breaks("raft/log.cpp", "nlohmann/json.hpp"));
-    EXPECT_TRUE(breaks("sim/world.cpp", "thread"));
-    EXPECT_TRUE(breaks("kv/store.cpp", "unordered_map"));
+    EXPECT_TRUE(breaks("raft/core/log.cpp", "nlohmann/json.hpp"));
+    EXPECT_TRUE(breaks("sim/world/world.cpp", "thread"));
+    EXPECT_TRUE(breaks("kv/store/store.cpp", "unordered_map"));
     EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "fstream"));
     EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "boost/program_options.hpp"));
-    EXPECT_TRUE(breaks("sim/world.cpp", "unistd.h"));
-    EXPECT_TRUE(breaks("tests/kv/store_test.cpp", "ranges")) << "in no layer";
-    EXPECT_FALSE(breaks("raft/log.cpp", "vector"));
-    EXPECT_FALSE(breaks("sim/trace/deflate.cpp", "libdeflate.h"));
-    EXPECT_TRUE(breaks("sim/world.cpp", "libdeflate.h"));
+    EXPECT_TRUE(breaks("sim/world/world.cpp", "unistd.h"));
+    EXPECT_TRUE(breaks("tests/kv/store/store_test.cpp", "ranges")) << "in no layer";
+    EXPECT_FALSE(breaks("raft/core/log.cpp", "vector"));
+    EXPECT_FALSE(breaks("sim/trace/deflate/deflate.cpp", "libdeflate.h"));
+    EXPECT_TRUE(breaks("sim/world/world.cpp", "libdeflate.h"));
     EXPECT_FALSE(breaks("scenarios/runner/explore.cpp", "thread"));
     EXPECT_FALSE(breaks("tools/whitewater/main.cpp", "boost/program_options.hpp"));
 }
@@ -102,9 +102,9 @@ TEST(DependencyRule, KeepsTheCheckMacroOutOfInstalledHeaders) {
     EXPECT_NE(found(broken_dependencies, "sim/base/result.hpp", include), "");
     EXPECT_NE(found(broken_dependencies, "kv/linearizability/models/queue.hpp", include), "");
     EXPECT_EQ(found(broken_dependencies, "sim/base/result.cpp", include), "");
-    EXPECT_NE(found(broken_dependencies, "raft/log.hpp", include), "");
+    EXPECT_NE(found(broken_dependencies, "raft/core/log.hpp", include), "");
     EXPECT_EQ(
-        found(broken_dependencies, "tools/whitewater/recordings/traces/show/show.hpp", include),
+        found(broken_dependencies, "tools/whitewater/traces/show.hpp", include),
         "");
 }
 
@@ -131,12 +131,12 @@ TEST(BannedWords, FindsEachInCode) {
                              "std::bit_cast<int>(x);",
                              "co_await x;",
                              "std::format(x);"})
-        EXPECT_NE(found(banned_words, "kv/store.cpp", code), "") << code;
+        EXPECT_NE(found(banned_words, "kv/store/store.cpp", code), "") << code;
 }
 
 TEST(BannedWords, AreReportedWithLineAndReason) {
-    EXPECT_EQ(found(banned_words, "raft/log.cpp", "// ok\n\nfloat x;\n"),
-              "raft/log.cpp:3: 'float': rounds differently between machines; use integers\n");
+    EXPECT_EQ(found(banned_words, "raft/core/log.cpp", "// ok\n\nfloat x;\n"),
+              "raft/core/log.cpp:3: 'float': rounds differently between machines; use integers\n");
 }
 
 TEST(BannedWords, AreAllowedInCommentsStringsAndLongerNames) {
@@ -144,12 +144,12 @@ TEST(BannedWords, AreAllowedInCommentsStringsAndLongerNames) {
          {"// a double vote", "f(\"float\");", "int double_vote;", "hash<Bytes> h;", "my::hash(x);",
           "int rand_;", "Time World::now() const;", "std::map<int, Node*> m;",
           "std::map<std::string, int> m;", "int time;", "#include <float.h>"})
-        EXPECT_EQ(found(banned_words, "sim/world.cpp", code), "") << code;
+        EXPECT_EQ(found(banned_words, "sim/world/world.cpp", code), "") << code;
 }
 
 TEST(BannedWords, DependOnTheLayer) {
     EXPECT_EQ(found(banned_words, "scenarios/runner/explore.cpp", "std::thread t;"), "");
-    EXPECT_EQ(found(banned_words, "tests/sim/network_test.cpp", "double x;"), "");
+    EXPECT_EQ(found(banned_words, "tests/sim/network/network_test.cpp", "double x;"), "");
     EXPECT_NE(found(banned_words, "scenarios/language/parse/parser.cpp", "double x;"), "");
     EXPECT_NE(found(banned_words, "scenarios/runner/explore.cpp", "std::jthread t;"), "");
     EXPECT_NE(found(banned_words, "tools/whitewater/main.cpp", "fmt::print(text);"), "");
@@ -161,7 +161,7 @@ TEST(VagueNames, AreFoundInTypesFunctionsAndFiles) {
     for (const char* code :
          {"class LogManager {};", "struct StringUtil {};", "class VoteHelper;", "class WorldImpl;",
           "int get_term();", "void do_vote();", "namespace util {}"})
-        EXPECT_NE(found(vague_names, "raft/log.cpp", code), "") << code;
+        EXPECT_NE(found(vague_names, "raft/core/log.cpp", code), "") << code;
     EXPECT_NE(found(vague_names, "raft/log_util.cpp", ""), "");
     EXPECT_NE(found(vague_names, "raft/log_impl.hpp", ""), "");
 }
@@ -169,14 +169,14 @@ TEST(VagueNames, AreFoundInTypesFunctionsAndFiles) {
 TEST(VagueNames, MayComeFromLibraries) {
     for (const char* code : {"std::get_if<int>(&v);", "json.get_ref<int&>();", "int target_term;",
                              "class Simple;", "int undo_log;"})
-        EXPECT_EQ(found(vague_names, "raft/log.cpp", code), "") << code;
+        EXPECT_EQ(found(vague_names, "raft/core/log.cpp", code), "") << code;
 }
 
 TEST(BooleanParameters, AreFound) {
     for (const char* code :
          {"void f(bool on);", "void f(int x, bool on) {}", "void f(const bool on, int x);",
           "void f(bool on = true);", "void f(\n    bool on)"})
-        EXPECT_EQ(found(boolean_parameters, "sim/world.hpp", code).find("sim/world.hpp:"), 0U)
+        EXPECT_EQ(found(boolean_parameters, "sim/world/world.hpp", code).find("sim/world/world.hpp:"), 0U)
             << code;
 }
 
@@ -184,12 +184,12 @@ TEST(BooleanParameters, DoNotIncludeMembersResultsOrTemplateArguments) {
     for (const char* code :
          {"bool f(int x);", "struct A { bool on = true; };", "std::pair<int, bool> p;",
           "if (bool ok = f(); ok) g();", "std::function<bool(int)> f;", "static_cast<bool>(x)"})
-        EXPECT_EQ(found(boolean_parameters, "sim/world.hpp", code), "") << code;
+        EXPECT_EQ(found(boolean_parameters, "sim/world/world.hpp", code), "") << code;
 }
 
 TEST(BooleanParameters, AreAllowedInConversions) {
     const auto takes_one = [](std::string code) {
-        return !found(boolean_parameters, "sim/world.hpp", std::move(code)).empty();
+        return !found(boolean_parameters, "sim/world/world.hpp", std::move(code)).empty();
     };
     EXPECT_FALSE(takes_one("namespace a { Switch as_switch(bool on) { return {}; } }"));
     EXPECT_FALSE(takes_one("namespace a { Switch as_switch(const bool on); }"));
@@ -241,27 +241,27 @@ TEST(OutdatedEnglish, IsFoundInCommentsAndStrings) {
           "// it took ~itself for the leader", "// l~est it fail", "// w~hence it came",
           "// begins a~new", "// broken over so\n    // many lines", "// its behavio~ur",
           "// O~f the last entry.", "int x;  // W~hoever asks"})
-        EXPECT_NE(found(outdated_english, "raft/log.cpp", planted(text)), "") << text;
-    EXPECT_EQ(found(outdated_english, "raft/log.cpp", planted("\n// A~new.\n")),
-              planted("raft/log.cpp:2: 'a~new': use today's English\n"));
+        EXPECT_NE(found(outdated_english, "raft/core/log.cpp", planted(text)), "") << text;
+    EXPECT_EQ(found(outdated_english, "raft/core/log.cpp", planted("\n// A~new.\n")),
+              planted("raft/core/log.cpp:2: 'a~new': use today's English\n"));
 }
 
 TEST(OutdatedEnglish, IsNotFoundInCodeOrOtherWords) {
     for (const char* text :
          {"int l~est;", "// so it has many", "f(\"so\", \"many\");", "// the lesson, renewed",
           "// Returns what it found.", "// its behavior", "// Office hours", "int O~f = 1;"})
-        EXPECT_EQ(found(outdated_english, "raft/log.cpp", planted(text)), "") << text;
+        EXPECT_EQ(found(outdated_english, "raft/core/log.cpp", planted(text)), "") << text;
 }
 
 TEST(BugNumbers, AreFound) {
-    EXPECT_EQ(found(bug_numbers, "raft/log.cpp", planted("\n// It stays (b~ug E3).\n")),
-              "raft/log.cpp:2: 'E3': say what the bug does\n");
-    EXPECT_NE(found(bug_numbers, "raft/log.cpp", planted("// (b~ugs R3, R4)")), "");
+    EXPECT_EQ(found(bug_numbers, "raft/core/log.cpp", planted("\n// It stays (b~ug E3).\n")),
+              "raft/core/log.cpp:2: 'E3': say what the bug does\n");
+    EXPECT_NE(found(bug_numbers, "raft/core/log.cpp", planted("// (b~ugs R3, R4)")), "");
 }
 
 TEST(BugNumbers, AreNotOtherNumbers) {
     for (const char* text : {"// bug 7 of etcd", "// etcd #7331", "// a bug in Raft", "b~ug E3;"})
-        EXPECT_EQ(found(bug_numbers, "raft/log.cpp", planted(text)), "") << text;
+        EXPECT_EQ(found(bug_numbers, "raft/core/log.cpp", planted(text)), "") << text;
 }
 
 // Returns the clashes between `text`, in the file `path`, and a struct Vote in raft/vote.hpp.
@@ -325,7 +325,7 @@ TEST(TypeNames, AllowAnOldClashButNoFurtherType) {
 TEST(OpeningSentence, IsRequired) {
     for (const char* text : {"", "#include <vector>\n", "\n// Too late.\n", "// No full stop\n",
                              "# A scenario's comment.\n", "//\n// A sentence.\n"})
-        EXPECT_NE(found(missing_opening_sentence, "raft/log.hpp", text), "") << text;
+        EXPECT_NE(found(missing_opening_sentence, "raft/core/log.hpp", text), "") << text;
 }
 
 TEST(Java, FollowsTheRulesOfSizeAndEnglish) {
@@ -342,7 +342,7 @@ TEST(Java, OpensWithTheJavadocOfItsClass) {
 TEST(OpeningSentence, MayBeLongOrAQuestion) {
     for (const char* text : {"// The log.\n#pragma once\n", "// The log\n// of entries.\n",
                              "// Is it a leader?\n", "// Version 1.5 of the log. And more\n"})
-        EXPECT_EQ(found(missing_opening_sentence, "raft/log.hpp", text), "") << text;
+        EXPECT_EQ(found(missing_opening_sentence, "raft/core/log.hpp", text), "") << text;
     EXPECT_EQ(found(missing_opening_sentence, "a.scenario", "# A leader emerges.\n"), "");
 }
 

@@ -11,7 +11,7 @@
 namespace whitewater::source {
 
 struct SourceFile {
-    std::string path;  // relative to the project: "raft/log.cpp"
+    std::string path;  // relative to the project: "raft/core/log.cpp"
     std::string text;
 };
 

@@ -1,5 +1,5 @@
-# Writes OUTPUT, which defines hash_of_sources() of tools/whitewater/campaign/plan/source_hash.hpp. The
-# file LIST has the paths of the sources, relative to the working directory.
+# Writes OUTPUT, which defines hash_of_sources() of tools/whitewater/campaign/plan/source_hash.hpp.
+# The file LIST has the paths of the sources, relative to the working directory.
 file(STRINGS "${LIST}" paths)
 set(hashes "")
 foreach(path ${paths})

@@ -13,7 +13,7 @@ function(whitewater_write_openings output)
   endforeach()
   file(CONFIGURE OUTPUT ${output} @ONLY CONTENT
 "// Made by tools/cmake/openings.cmake.
-#include \"scenarios/search/swarm/openings.hpp\"
+#include \"scenarios/swarm/openings.hpp\"
 
 std::span<const whitewater::scenarios::Opening> whitewater::scenarios::openings() {
     static constexpr Opening all[] = {

@@ -5,10 +5,11 @@
 # demo's build, and half a minute to each build after a change.
 
 # Each event passes through these groups, and each operation of a history.
-set(whitewater_hot_groups sim sim_trace raft raft_checks kv kv_replica kv_linearizability)
+set(whitewater_hot_groups
+  sim sim_trace raft raft_checks kv kv_replica kv_linearizability tools_importers)
 # These run once for a command, a seed, or a failure. Together they take a few percent of a search.
-set(whitewater_cold_groups kv_explanation
-  scenarios_search_shrink scenarios_search_swarm scenarios_testing tools_commands)
+set(whitewater_cold_groups
+  scenarios_explain scenarios_shrink scenarios_swarm scenarios_testing tools_commands)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
 # a fifth faster, and adds about 7% to their instructions. A search spends little time in them.
@@ -37,7 +38,7 @@ function(whitewater_optimization_of group options)
   elseif(group IN_LIST whitewater_cold_groups)
     set(chosen -Og)  # it compiles faster than -O1, and even than -O0
     set(for_gcc -fno-lifetime-dse)
-  elseif(group STREQUAL scenarios_runner)
+  elseif(group STREQUAL scenarios_run)
     set(chosen -O1)
     # Its loop asks many short questions for each event, so it needs more inlining.
     set(for_gcc ${whitewater_light_passes} -finline-small-functions)
@@ -61,7 +62,8 @@ function(whitewater_link_fastest_first program)
   if(NOT whitewater_optimizes_by_group)
     return()
   endif()
-  foreach(layer base sim trace raft kv linearizability language scenarios budgets failure tools)
+  foreach(layer base sim trace raft kv linearizability histories language scenarios advice failure
+      tools)
     list(APPEND objects $<TARGET_OBJECTS:whitewater_${layer}>)
   endforeach()
   list(JOIN whitewater_hot_groups "|" hot)

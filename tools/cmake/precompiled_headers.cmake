@@ -39,10 +39,11 @@ set(standard_headers <algorithm> <any> <array> <functional> <map> <memory> <opti
 whitewater_precompile(whitewater_simulation_headers LIKE sim
   HEADERS ${standard_headers}
   TARGETS whitewater_base whitewater_sim whitewater_trace whitewater_raft whitewater_kv
-    whitewater_linearizability whitewater_planted_bugs)
+    whitewater_linearizability whitewater_histories whitewater_planted_bugs)
 
 # These targets all lie above the runner, so they may see its headers.
 whitewater_precompile(whitewater_runner_headers LIKE tools
   HEADERS ${standard_headers} <chrono> <filesystem> <sstream> <fmt/ranges.h> <nlohmann/json.hpp>
-    <kv/explanation/explanation.hpp> <scenarios/runner/report.hpp> <scenarios/runner/run.hpp>
-  TARGETS whitewater_budgets whitewater_failure whitewater_programs whitewater_tools)
+    <scenarios/explain/explanation.hpp> <scenarios/report/result/run_report.hpp>
+    <scenarios/run/run.hpp>
+  TARGETS whitewater_advice whitewater_failure whitewater_adapters whitewater_tools)

@@ -1,7 +1,7 @@
 // The pool of clients, and their events in the journal.
 #include "tools/server/gateway.hpp"
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::server {
 

@@ -3,9 +3,9 @@
 
 #include <deque>
 
-#include "kv/client.hpp"
-#include "kv/transactions/transaction.hpp"
-#include "tools/server/config.hpp"
+#include "kv/store/client.hpp"
+#include "kv/store/transaction.hpp"
+#include "tools/server/machine/config.hpp"
 #include "tools/server/machine/real_machine.hpp"
 
 namespace whitewater::server {

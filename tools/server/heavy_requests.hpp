@@ -3,7 +3,7 @@
 
 #include <deque>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "tools/server/net/event_loop.hpp"
 
 namespace whitewater::server {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <deque>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "tools/server/member.hpp"
 
 namespace whitewater::server {

@@ -1,7 +1,7 @@
 // Starts the replica, and turns its reports into the journal, the log, and metrics.
 #include "tools/server/member.hpp"
 
-#include "raft/server.hpp"
+#include "raft/server/server.hpp"
 #include "tools/server/report/log.hpp"
 
 namespace whitewater::server {

@@ -1,10 +1,10 @@
 // Runs kv::Replica, the same one as in the simulator, on a real machine.
 #pragma once
 
-#include "kv/observe/server_view.hpp"
-#include "kv/observe/trace_emitter.hpp"
-#include "kv/replica.hpp"
-#include "tools/server/config.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/cluster/observers/trace_emitter.hpp"
+#include "kv/store/replica.hpp"
+#include "tools/server/machine/config.hpp"
 #include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/real_machine.hpp"
 #include "tools/server/report/metrics.hpp"

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 #include "tools/server/report/log.hpp"
 
 namespace whitewater::server {

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "tools/server/config.hpp"
+#include "tools/server/machine/config.hpp"
 
 namespace whitewater::server {
 

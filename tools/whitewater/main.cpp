@@ -18,7 +18,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/verdict/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

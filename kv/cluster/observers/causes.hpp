@@ -1,8 +1,8 @@
 // Works out from a trace which of its violations depend on which.
 #pragma once
 
-#include "raft/safety/known/causes.hpp"
-#include "sim/trace.hpp"
+#include "raft/invariants/safety/causes.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

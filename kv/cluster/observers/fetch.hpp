@@ -1,9 +1,9 @@
 // Recognizes in a trace the message with which a follower pulls entries.
 #pragma once
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "sim/details.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/trace/details.hpp"
 
 namespace whitewater::kv {
 

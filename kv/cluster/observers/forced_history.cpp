@@ -1,5 +1,5 @@
 // Splits a history where forced clusters begin, and compares each first state with the past.
-#include "kv/observe/forced_history.hpp"
+#include "kv/cluster/observers/forced_history.hpp"
 
 #include <fmt/format.h>
 

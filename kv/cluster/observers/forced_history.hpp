@@ -8,7 +8,7 @@
 #include <span>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/observe/operation_tracker.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
 
 namespace whitewater::kv {
 

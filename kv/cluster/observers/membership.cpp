@@ -1,10 +1,10 @@
 // Follows the configurations of a running cluster, and finds them in a trace.
-#include "kv/observe/membership.hpp"
+#include "kv/cluster/observers/membership.hpp"
 
 #include <algorithm>
 
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

@@ -6,12 +6,12 @@
 #include <utility>
 #include <vector>
 
-#include "kv/observe/server_view.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/configuration_log.hpp"
-#include "raft/safety/quorums/quorums.hpp"
-#include "raft/safety/safety.hpp"
-#include "sim/trace.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/invariants/safety/quorums.hpp"
+#include "raft/invariants/safety/safety.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -1,17 +1,17 @@
 // Converts events to observations, and feeds these to the checkers.
-#include "kv/observe/offline.hpp"
+#include "kv/cluster/observers/offline.hpp"
 
 #include <algorithm>
 #include <array>
 #include <map>
 #include <set>
 
-#include "kv/observe/causes.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/operation_tracker.hpp"
-#include "kv/observe/server_view.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/cluster/observers/causes.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

@@ -4,10 +4,10 @@
 #include <memory>
 #include <optional>
 
-#include "kv/linearizability/history.hpp"
-#include "kv/observe/operation_tracker.hpp"
-#include "raft/safety/safety.hpp"
-#include "sim/trace.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
+#include "raft/invariants/safety/safety.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

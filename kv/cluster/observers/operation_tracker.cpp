@@ -1,13 +1,13 @@
 // Maintains the history and the commit order.
-#include "kv/observe/operation_tracker.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/linearizability/final_operations.hpp"
-#include "raft/judge/traits.hpp"
-#include "raft/safety/logged_read.hpp"
+#include "kv/linearizability/history/final_operations.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/invariants/safety/logged_read.hpp"
 
 namespace whitewater::kv {
 

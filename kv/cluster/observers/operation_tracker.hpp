@@ -9,13 +9,13 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/client.hpp"
-#include "kv/linearizability/history.hpp"
-#include "kv/observe/real_time_order_checker.hpp"
-#include "kv/store.hpp"
-#include "raft/safety/findings.hpp"
-#include "raft/types.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/client.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "kv/cluster/observers/real_time_order_checker.hpp"
+#include "kv/store/store.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/interface/types.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

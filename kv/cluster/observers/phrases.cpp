@@ -1,12 +1,12 @@
 // How entries, durations and quantities are written.
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/observe/trace_words.hpp"
-#include "raft/configuration.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "raft/interface/configuration.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::kv {

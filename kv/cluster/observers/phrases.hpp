@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/configuration.hpp"
-#include "raft/consensus.hpp"
-#include "raft/judge/traits.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 

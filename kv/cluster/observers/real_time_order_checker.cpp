@@ -1,5 +1,5 @@
 // Records the changes of each key, and compares their moments with calls.
-#include "kv/observe/real_time_order_checker.hpp"
+#include "kv/cluster/observers/real_time_order_checker.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/paged.hpp"
 #include "sim/base/time.hpp"
 

@@ -1,5 +1,5 @@
 // Applies observations to a server's state.
-#include "kv/observe/server_view.hpp"
+#include "kv/cluster/observers/server_view.hpp"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/observation.hpp"
-#include "raft/safety/term_runs.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
 
 namespace whitewater::kv {
 

@@ -1,9 +1,9 @@
 // How observations and operations are converted to events.
-#include "kv/observe/trace_emitter.hpp"
+#include "kv/cluster/observers/trace_emitter.hpp"
 
 #include <utility>
 
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

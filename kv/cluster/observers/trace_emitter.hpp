@@ -3,15 +3,15 @@
 
 #include <string_view>
 
-#include "kv/client.hpp"
-#include "kv/observe/server_view.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/configuration_log.hpp"
-#include "raft/judge/traits.hpp"
-#include "raft/observation.hpp"
-#include "raft/safety/names.hpp"
-#include "raft/safety/quorums/quorums.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/client.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "raft/invariants/safety/quorums.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

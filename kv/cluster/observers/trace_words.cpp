@@ -1,9 +1,9 @@
 // Writes and parses operations, with quotes where needed.
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 #include <vector>
 
-#include "kv/linearizability/final_operations.hpp"
+#include "kv/linearizability/history/final_operations.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::kv {

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "kv/client.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/client.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

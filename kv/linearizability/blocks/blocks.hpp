@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 

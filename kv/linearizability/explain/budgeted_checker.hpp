@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "kv/linearizability/decide.hpp"
+#include "kv/linearizability/search/decide.hpp"
 
 namespace whitewater::linearizability {
 

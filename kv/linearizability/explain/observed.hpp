@@ -1,7 +1,7 @@
 // The evidence that an operation gives about the value: what it found, and what it may have left.
 #pragma once
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::linearizability {

@@ -1,11 +1,11 @@
 // Records histories, and describes operations and values in messages.
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "kv/linearizability/final_operations.hpp"
+#include "kv/linearizability/history/final_operations.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"

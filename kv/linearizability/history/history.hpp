@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/shared_texts.hpp"

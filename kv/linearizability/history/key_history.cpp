@@ -1,5 +1,5 @@
 // Groups a history by key and translates operations into items.
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
-#include "kv/linearizability/values.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "kv/linearizability/history/values.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Interns values as chains of pieces. They are found by hash and compared by text.
-#include "kv/linearizability/values.hpp"
+#include "kv/linearizability/history/values.hpp"
 
 #include <algorithm>
 #include <array>

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 
 namespace whitewater::linearizability {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "kv/linearizability/models/causes.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

@@ -16,7 +16,7 @@
 
 #include "kv/linearizability/models/model_checker.hpp"
 #include "kv/linearizability/models/transactions.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::linearizability {

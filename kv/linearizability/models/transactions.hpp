@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

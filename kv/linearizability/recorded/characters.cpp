@@ -1,5 +1,5 @@
 // Recognizes JSON numbers and encodes characters as UTF-8.
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
 
 #include <algorithm>
 #include <charconv>

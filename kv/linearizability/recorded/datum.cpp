@@ -1,11 +1,11 @@
 // Finds and formats parts of EDN and JSON values.
-#include "kv/linearizability/readers/datum.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
 
 namespace whitewater::linearizability {
 namespace {

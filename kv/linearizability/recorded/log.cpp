@@ -1,12 +1,12 @@
 // Answers questions about a parsed history, such as where in its files a line is.
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "kv/linearizability/readers/formats.hpp"
+#include "tools/importers/histories/formats.hpp"
 
 namespace whitewater::linearizability {
 

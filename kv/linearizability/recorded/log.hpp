@@ -9,8 +9,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/readers/datum.hpp"
-#include "kv/linearizability/readers/ignored/omissions.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
+#include "kv/linearizability/recorded/omissions.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::linearizability {

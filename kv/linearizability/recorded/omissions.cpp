@@ -1,5 +1,5 @@
 // Counts the ignored lines, operations, and fields by their names.
-#include "kv/linearizability/readers/ignored/omissions.hpp"
+#include "kv/linearizability/recorded/omissions.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,7 +1,7 @@
 // Removes operations of unknown outcome that can't matter.
 #pragma once
 
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 

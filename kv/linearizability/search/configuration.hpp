@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 #include "kv/linearizability/search/demand.hpp"
 #include "kv/linearizability/search/linked_order.hpp"
 

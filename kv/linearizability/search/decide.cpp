@@ -1,5 +1,5 @@
 // Tries the methods in the order of their cost.
-#include "kv/linearizability/decide.hpp"
+#include "kv/linearizability/search/decide.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 
 namespace whitewater::linearizability {
 

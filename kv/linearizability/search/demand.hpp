@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/key_history.hpp"
+#include "kv/linearizability/history/key_history.hpp"
 #include "kv/linearizability/search/linked_order.hpp"
 
 namespace whitewater::linearizability {

@@ -1,7 +1,7 @@
 // Numbers the different effects of items.
 #include "kv/linearizability/search/twins.hpp"
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::linearizability {

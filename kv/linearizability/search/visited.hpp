@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "kv/linearizability/search/configuration.hpp"
 #include "sim/base/hash.hpp"
 

@@ -1,11 +1,11 @@
 // Finds the entries of the commands that an adapter applies, and the state after them.
-#include "raft/guest/applier.hpp"
+#include "raft/guest/bookkeeping/applier.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "raft/guest/sealed_state.hpp"
+#include "raft/guest/bookkeeping/sealed_state.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/guest/context.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Stores the statuses that an adapter reports during a call, until the checkers get them.
-#include "raft/guest/call.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -9,8 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "raft/guest/disk_files.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/guest/bookkeeping/disk_files.hpp"
 #include "raft/guest/whitewater.h"
 
 namespace whitewater::raft::guest {

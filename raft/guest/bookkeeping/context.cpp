@@ -1,5 +1,5 @@
 // Keeps the first failure of a guest, and the lines of its log.
-#include "raft/guest/context.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
 
 #include <fmt/format.h>
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "raft/guest/call_watcher.hpp"
-#include "raft/guest/reporter.hpp"
+#include "raft/guest/bookkeeping/reporter.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,11 +1,11 @@
 // How a save changes the log that the checkers see.
-#include "raft/guest/disk.hpp"
+#include "raft/guest/bookkeeping/disk.hpp"
 
 #include <algorithm>
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::raft::guest {

@@ -5,13 +5,13 @@
 #include <set>
 #include <vector>
 
-#include "raft/configuration_log.hpp"
-#include "raft/consensus.hpp"
-#include "raft/guest/disk_contents.hpp"
-#include "raft/guest/disk_files.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/guest/bookkeeping/disk_contents.hpp"
+#include "raft/guest/bookkeeping/disk_files.hpp"
 #include "raft/guest/whitewater.h"
-#include "raft/log.hpp"
-#include "raft/output.hpp"
+#include "raft/core/log.hpp"
+#include "raft/core/output.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Applies a guest's saves to the contents of its disk.
-#include "raft/guest/disk_contents.hpp"
+#include "raft/guest/bookkeeping/disk_contents.hpp"
 
 #include <algorithm>
 #include <span>

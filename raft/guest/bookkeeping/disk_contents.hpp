@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-#include "raft/guest/save_record.hpp"
-#include "raft/guest/sealed_state.hpp"
-#include "raft/output.hpp"
+#include "raft/guest/bookkeeping/save_record.hpp"
+#include "raft/guest/bookkeeping/sealed_state.hpp"
+#include "raft/core/output.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,9 +1,9 @@
 // Writes saves as records, and replays them after a crash.
-#include "raft/guest/disk_files.hpp"
+#include "raft/guest/bookkeeping/disk_files.hpp"
 
 #include <variant>
 
-#include "raft/guest/call.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "raft/guest/disk_contents.hpp"
+#include "raft/guest/bookkeeping/disk_contents.hpp"
 #include "raft/storage/storage.hpp"
 
 namespace whitewater::raft::guest {

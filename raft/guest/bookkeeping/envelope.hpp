@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "raft/consensus.hpp"
-#include "raft/guest/call.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft::guest {

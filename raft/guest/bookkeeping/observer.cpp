@@ -1,5 +1,5 @@
 // How a status becomes observations.
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 
 #include <fmt/format.h>
 

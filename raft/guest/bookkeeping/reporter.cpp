@@ -1,11 +1,11 @@
 // Tells the checkers of a guest's roles, commits, and configurations, each at the right point among
 // its saves and messages.
-#include "raft/guest/reporter.hpp"
+#include "raft/guest/bookkeeping/reporter.hpp"
 
 #include <algorithm>
 #include <span>
 
-#include "raft/guest/status_filter.hpp"
+#include "raft/guest/bookkeeping/status_filter.hpp"
 
 namespace whitewater::raft::guest {
 

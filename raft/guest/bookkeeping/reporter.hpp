@@ -5,9 +5,9 @@
 #include <optional>
 
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/call.hpp"
-#include "raft/guest/disk.hpp"
-#include "raft/guest/observer.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
+#include "raft/guest/bookkeeping/disk.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
 
 namespace whitewater::raft::guest {
 

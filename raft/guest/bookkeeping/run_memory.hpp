@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "raft/guest/context.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Writes and reads the fields of a save.
-#include "raft/guest/save_record.hpp"
+#include "raft/guest/bookkeeping/save_record.hpp"
 
 #include <span>
 

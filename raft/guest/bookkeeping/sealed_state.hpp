@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "raft/consensus.hpp"
-#include "raft/log.hpp"
-#include "raft/snapshot.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/core/log.hpp"
+#include "raft/interface/snapshot.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Hides the parts of a guest's status that may be half updated, until its actions confirm them.
-#include "raft/guest/status_filter.hpp"
+#include "raft/guest/bookkeeping/status_filter.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "raft/guest/call.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
 #include "raft/guest/whitewater.h"
 
 namespace whitewater::raft::guest {

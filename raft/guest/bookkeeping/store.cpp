@@ -1,5 +1,5 @@
 // Checks a server's saves, and follows them to the simulated disk.
-#include "raft/guest/store.hpp"
+#include "raft/guest/bookkeeping/store.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "raft/guest/applier.hpp"
+#include "raft/guest/bookkeeping/applier.hpp"
 #include "sim/base/range.hpp"
 
 namespace whitewater::raft::guest {

@@ -1,5 +1,5 @@
 // Records the actions of a call.
-#include "raft/guest/actions.hpp"
+#include "raft/guest/harness/actions.hpp"
 
 #include <fmt/format.h>
 

@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "raft/guest/status_filter.hpp"
-#include "raft/guest/store.hpp"
-#include "raft/guest/streams.hpp"
+#include "raft/guest/bookkeeping/status_filter.hpp"
+#include "raft/guest/bookkeeping/store.hpp"
+#include "raft/guest/harness/streams.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Writes a server's saves one record at a time, and takes them back after an error of the disk.
-#include "raft/guest/fallible_store.hpp"
+#include "raft/guest/harness/fallible_store.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/guest/store.hpp"
+#include "raft/guest/bookkeeping/store.hpp"
 
 namespace whitewater::raft::guest {
 

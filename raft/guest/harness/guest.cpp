@@ -1,5 +1,5 @@
 // How a foreign Raft gets its events.
-#include "raft/guest/guest.hpp"
+#include "raft/guest/harness/guest.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <cstring>
 #include <utility>
 
-#include "raft/guest/actions.hpp"
-#include "raft/guest/planning.hpp"
-#include "raft/guest/playback.hpp"
-#include "raft/guest/state/request.hpp"
+#include "raft/guest/harness/actions.hpp"
+#include "raft/guest/harness/planning.hpp"
+#include "raft/guest/harness/playback.hpp"
+#include "raft/guest/own_state/request.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"

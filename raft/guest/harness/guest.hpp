@@ -9,14 +9,14 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/guest/adapter.hpp"
-#include "raft/guest/call.hpp"
-#include "raft/guest/disk.hpp"
-#include "raft/guest/envelope.hpp"
-#include "raft/guest/harness.hpp"
-#include "raft/guest/observer.hpp"
-#include "raft/guest/reporter.hpp"
+#include "raft/guest/bookkeeping/call.hpp"
+#include "raft/guest/bookkeeping/disk.hpp"
+#include "raft/guest/bookkeeping/envelope.hpp"
+#include "raft/guest/harness/harness.hpp"
+#include "raft/guest/bookkeeping/observer.hpp"
+#include "raft/guest/bookkeeping/reporter.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -8,11 +8,11 @@
 #include <new>
 #include <utility>
 
-#include "raft/guest/actions.hpp"
+#include "raft/guest/harness/actions.hpp"
 #include "raft/guest/call_watcher.hpp"
-#include "raft/guest/files/own_store.hpp"
-#include "raft/guest/guest.hpp"
-#include "raft/guest/state/own_state.hpp"
+#include "raft/guest/own_files/own_store.hpp"
+#include "raft/guest/harness/guest.hpp"
+#include "raft/guest/own_state/own_state.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/check_failure.hpp"
 

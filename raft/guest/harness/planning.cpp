@@ -1,5 +1,5 @@
 // Compares the members that a server reports with those that it should have.
-#include "raft/guest/planning.hpp"
+#include "raft/guest/harness/planning.hpp"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "raft/guest/context.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,11 +1,11 @@
 // Turns an adapter's recorded saves, messages, and applied commands into Effects for the simulator,
 // and tells the Reporter of each.
-#include "raft/guest/playback.hpp"
+#include "raft/guest/harness/playback.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "raft/guest/state/hidden_log.hpp"
+#include "raft/guest/own_state/hidden_log.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -44,7 +44,7 @@
 // survives. So the run is the same as if a real save() had been interrupted.
 #pragma once
 
-#include "raft/guest/store.hpp"
+#include "raft/guest/bookkeeping/store.hpp"
 
 namespace whitewater::raft::guest {
 

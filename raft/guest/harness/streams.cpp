@@ -1,5 +1,5 @@
 // Numbers the writes to streams, and decides when a stream is reset.
-#include "raft/guest/streams.hpp"
+#include "raft/guest/harness/streams.hpp"
 
 #include "sim/base/check.hpp"
 

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/guest/context.hpp"
-#include "raft/guest/envelope.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
+#include "raft/guest/bookkeeping/envelope.hpp"
 
 namespace whitewater::raft::guest {
 

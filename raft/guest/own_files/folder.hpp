@@ -4,11 +4,11 @@
 #include <string>
 
 #include "raft/guest/whitewater.h"
-#include "sim/base/disk/file_change.hpp"
+#include "sim/base/file_change.hpp"
 
 namespace whitewater::raft::guest {
 
-// The real folder that holds a guest's files. scenarios/runner/folder/real_folder.cpp implements
+// The real folder that holds a guest's files. scenarios/run/real_files/real_folder.cpp implements
 // it, because this layer makes no system calls.
 class Folder {
   public:

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/guest/files/own_store.hpp"
+#include "raft/guest/own_files/own_store.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {

@@ -1,5 +1,5 @@
 // Finds the failed read or the truncation that may explain a loss.
-#include "raft/guest/files/opening.hpp"
+#include "raft/guest/own_files/opening.hpp"
 
 #include <fmt/format.h>
 

@@ -1,5 +1,5 @@
 // Follows the file calls, the recovery, and the errors of a guest's own storage code.
-#include "raft/guest/files/own_store.hpp"
+#include "raft/guest/own_files/own_store.hpp"
 
 #include <fmt/format.h>
 

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "raft/guest/files/folder.hpp"
-#include "raft/guest/files/opening.hpp"
-#include "raft/guest/files/promises.hpp"
-#include "raft/guest/store.hpp"
+#include "raft/guest/own_files/folder.hpp"
+#include "raft/guest/own_files/opening.hpp"
+#include "raft/guest/own_files/promises.hpp"
+#include "raft/guest/bookkeeping/store.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,5 +1,5 @@
 // Compares what a guest's own store holds with what it has reported as durable (its promises).
-#include "raft/guest/files/promises.hpp"
+#include "raft/guest/own_files/promises.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "raft/guest/adapter.hpp"
-#include "raft/judge/traits.hpp"
+#include "raft/invariants/judge/traits.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
 

@@ -1,5 +1,5 @@
 // Reports the status of a guest whose log we can't see to the checkers.
-#include "raft/guest/state/hidden_log.hpp"
+#include "raft/guest/own_state/hidden_log.hpp"
 
 #include <algorithm>
 

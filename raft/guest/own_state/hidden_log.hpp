@@ -1,7 +1,7 @@
 // Describes a guest whose log we can't see to the checkers, from nothing but its status.
 #pragma once
 
-#include "raft/guest/applier.hpp"
+#include "raft/guest/bookkeeping/applier.hpp"
 
 namespace whitewater::raft::guest {
 

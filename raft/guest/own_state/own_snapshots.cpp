@@ -1,5 +1,5 @@
 // Converts a guest's own snapshots to the form that our disk and checkers need, and back.
-#include "raft/guest/state/own_snapshots.hpp"
+#include "raft/guest/own_state/own_snapshots.hpp"
 
 #include <fmt/format.h>
 

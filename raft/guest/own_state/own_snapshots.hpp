@@ -1,7 +1,7 @@
 // Makes the snapshots of a guest's own state machine look like those of ours.
 #pragma once
 
-#include "raft/guest/run_memory.hpp"
+#include "raft/guest/bookkeeping/run_memory.hpp"
 
 namespace whitewater::raft::guest {
 

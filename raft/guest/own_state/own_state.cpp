@@ -1,5 +1,5 @@
 // The requests, answers, and observations of a guest's own state machine.
-#include "raft/guest/state/own_state.hpp"
+#include "raft/guest/own_state/own_state.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,8 +1,8 @@
 // A guest that has its own state machine, and answers the clients itself.
 #pragma once
 
-#include "raft/guest/applier.hpp"
-#include "raft/guest/state/own_snapshots.hpp"
+#include "raft/guest/bookkeeping/applier.hpp"
+#include "raft/guest/own_state/own_snapshots.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -1,10 +1,10 @@
 // Describes each step of the server, and passes it to the auditors.
-#include "raft/audit/audited_server.hpp"
+#include "raft/invariants/audit/audited_server.hpp"
 
 #include <algorithm>
 #include <bit>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::audit {

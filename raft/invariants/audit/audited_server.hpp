@@ -8,8 +8,8 @@
 
 #include <utility>
 
-#include "raft/audit/auditors.hpp"
-#include "raft/server.hpp"
+#include "raft/invariants/audit/auditors.hpp"
+#include "raft/server/server.hpp"
 
 namespace whitewater::raft::audit {
 

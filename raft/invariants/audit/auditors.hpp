@@ -27,7 +27,7 @@
 #include <array>
 #include <map>
 
-#include "raft/audit/step.hpp"
+#include "raft/invariants/audit/step.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/fifo.hpp"
 

@@ -1,8 +1,8 @@
 // The rules for terms, votes, and timers.
 #include <algorithm>
 
-#include "raft/audit/auditors.hpp"
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/audit/auditors.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "raft/audit/step.hpp"
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/old_signatures.hpp"
+#include "raft/invariants/audit/step.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -3,7 +3,7 @@
 #include <bit>
 #include <utility>
 
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 #include "raft/storage/storage.hpp"
 
 namespace whitewater::raft::audit {

@@ -1,6 +1,6 @@
 // Makes impossible messages from real ones. Random damage would never get past the checksum.
-#include "raft/audit/auditors.hpp"
-#include "raft/codec.hpp"
+#include "raft/invariants/audit/auditors.hpp"
+#include "raft/server/codec.hpp"
 
 namespace whitewater::raft::audit {
 

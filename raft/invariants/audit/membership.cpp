@@ -1,5 +1,5 @@
 // The rules for membership changes (§4).
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -1,7 +1,7 @@
 // The rules for reads without a log entry (§6.4).
 #include <algorithm>
 
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

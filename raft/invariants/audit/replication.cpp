@@ -1,7 +1,7 @@
 // The rules for AppendEntries, on both sides.
 #include <algorithm>
 
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -1,7 +1,7 @@
 // Compares a server's observations and the labels of its messages with what it really did.
 #include <algorithm>
 
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

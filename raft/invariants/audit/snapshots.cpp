@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

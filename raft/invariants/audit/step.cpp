@@ -1,9 +1,9 @@
 // Questions about a step.
-#include "raft/audit/step.hpp"
+#include "raft/invariants/audit/step.hpp"
 
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 namespace whitewater::raft::audit {
 

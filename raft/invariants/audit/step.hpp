@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "raft/raft.hpp"
+#include "raft/core/raft.hpp"
 
 namespace whitewater::raft::audit {
 

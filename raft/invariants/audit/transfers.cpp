@@ -1,5 +1,5 @@
 // The rules for leadership transfers (§3.10), and for refusing commands.
-#include "raft/audit/auditors.hpp"
+#include "raft/invariants/audit/auditors.hpp"
 
 namespace whitewater::raft::audit {
 

@@ -3,11 +3,11 @@
 // Checkers, steps, and the liveness phase report what they see, with facts. The first row that
 // fits decides, and a finding without one stands. Each row obeys four laws:
 //
-//   1. A commit is judged when something relies on it. raft/guest/reporter.hpp says when.
+//   1. A commit is judged when something relies on it. raft/guest/bookkeeping/reporter.hpp says when.
 //   2. A run never teaches the judge to forgive. Only facts and declared traits count.
 //   3. A forgiven failure is never a plain pass: it is advice, or the result names it.
 //      A `lawful` row describes something that is no failure.
-//   4. A check that lacks its evidence is skipped and named (raft/safety/names.hpp).
+//   4. A check that lacks its evidence is skipped and named (raft/invariants/safety/names.hpp).
 //
 // Two neighbors forgive nothing by themselves. follows.hpp establishes the fact that a finding
 // follows from a known one. liveness_phase.hpp says which servers must recover, and by when.
@@ -15,7 +15,7 @@
 // The table lies in this layer because a SafetyChecker works alone, too. scenarios/runner/judge
 // applies it to whole runs. A new family of Rafts gets a row here, and a trait only if no general
 // rule describes it.
-#include "raft/judge/table.hpp"
+#include "raft/invariants/judge/table.hpp"
 
 namespace whitewater::raft {
 namespace judge_rows {
@@ -315,7 +315,7 @@ constexpr JudgeRow all[] = {
      "Verdicts.AMissedQualityFailsOnlyOurOwnRaftAndHidesNoPromise"},
 
     // The next rows are about a step that the Raft can't meet. A later step gets that fact only if
-    // it can explain the failure, which scenarios/runner/adapters/unmet_steps.cpp decides.
+    // it can explain the failure, which scenarios/run/steps/unmet_steps.cpp decides.
     //
     // `remove n1` and `add n1`, but the Raft needs a new ID for that. So n1 never returns.
     {"", request_refused, not_applicable,

@@ -5,8 +5,8 @@
 #include <span>
 #include <string_view>
 
-#include "raft/judge/fact_set.hpp"
-#include "raft/judge/traits.hpp"
+#include "raft/invariants/judge/fact_set.hpp"
+#include "raft/invariants/judge/traits.hpp"
 
 namespace whitewater::raft {
 

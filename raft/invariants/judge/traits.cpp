@@ -1,5 +1,5 @@
 // Prints terms as (round, candidate) for a Raft whose terms are such pairs, as openraft's are.
-#include "raft/judge/traits.hpp"
+#include "raft/invariants/judge/traits.hpp"
 
 #include <utility>
 

@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/safety/known/known_hazards.hpp"
+#include "raft/invariants/safety/known_hazards.hpp"
 
 namespace whitewater::raft {
 

@@ -1,10 +1,10 @@
 // Passes each observation to the checks that it concerns, and records violations.
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 #include <algorithm>
 
-#include "raft/safety/known/causes.hpp"
-#include "raft/safety/old_signatures.hpp"
+#include "raft/invariants/safety/causes.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

@@ -12,15 +12,15 @@
 #include <utility>
 #include <vector>
 
-#include "raft/configuration_log.hpp"
-#include "raft/observation.hpp"
-#include "raft/safety/entries.hpp"
-#include "raft/safety/findings.hpp"
-#include "raft/safety/known/ledger.hpp"
-#include "raft/safety/observed_server.hpp"
-#include "raft/safety/quorums/quorums.hpp"
-#include "raft/safety/safety.hpp"
-#include "raft/safety/sequences.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/invariants/safety/entries.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/ledger.hpp"
+#include "raft/invariants/safety/observed_server.hpp"
+#include "raft/invariants/safety/quorums.hpp"
+#include "raft/invariants/safety/safety.hpp"
+#include "raft/invariants/safety/sequences.hpp"
 
 namespace whitewater::raft {
 
@@ -52,7 +52,7 @@ inline std::string outlook(Excuse excuse, std::string_view danger = {}) {
 // Implements SafetyChecker with two kinds of methods. A method named after an event, such as
 // voted(), runs the checks that the event concerns and then records the event. A method named after
 // a check compares, reports a violation if there is one, and changes nothing else. It forgives
-// nothing: it names the facts, and raft/judge/table.cpp decides.
+// nothing: it names the facts, and raft/invariants/judge/table.cpp decides.
 class Checkers {
   public:
     explicit Checkers(const Configuration& first)

@@ -1,5 +1,5 @@
 // Applies the changes of a server's log to its durable copy once they are on disk.
-#include "raft/safety/durable_state.hpp"
+#include "raft/invariants/safety/durable_state.hpp"
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/safety/term_runs.hpp"
-#include "raft/types.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -1,5 +1,5 @@
 // Finds, adds, and forgets entries: one slot per index, and a list for further entries there.
-#include "raft/safety/entries.hpp"
+#include "raft/invariants/safety/entries.hpp"
 
 #include <utility>
 

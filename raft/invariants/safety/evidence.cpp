@@ -1,5 +1,5 @@
 // Finds the checks that lack evidence, and says why.
-#include "raft/safety/evidence.hpp"
+#include "raft/invariants/safety/evidence.hpp"
 
 #include <fmt/format.h>
 

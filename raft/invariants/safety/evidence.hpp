@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 namespace whitewater::raft {
 

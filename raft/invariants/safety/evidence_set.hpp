@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <initializer_list>
 
-#include "raft/observation.hpp"
+#include "raft/interface/observation.hpp"
 
 namespace whitewater::raft {
 

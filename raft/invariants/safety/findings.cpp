@@ -1,11 +1,11 @@
 // Counts violations, keeps the first few of each check, and ignores those of skipped checks.
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "raft/safety/known/follows.hpp"
-#include "raft/safety/old_signatures.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

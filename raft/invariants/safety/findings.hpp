@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "raft/safety/evidence.hpp"
-#include "raft/safety/names.hpp"
-#include "raft/types.hpp"
+#include "raft/invariants/safety/evidence.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 

@@ -1,5 +1,5 @@
 // Lists which broken rules of Raft can break which others, and what each one puts at risk.
-#include "raft/safety/known/follows.hpp"
+#include "raft/invariants/safety/follows.hpp"
 
 #include <algorithm>
 #include <utility>

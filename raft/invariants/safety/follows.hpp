@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 namespace whitewater::raft {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/known/follows.hpp"
-#include "raft/safety/observed_server.hpp"
-#include "raft/safety/safety.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/observed_server.hpp"
+#include "raft/invariants/safety/safety.hpp"
 
 namespace whitewater::raft {
 

@@ -1,8 +1,8 @@
 // Decides which violations are harmless, and which follow from ones listed with `--known`.
-#include "raft/safety/known/ledger.hpp"
+#include "raft/invariants/safety/ledger.hpp"
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/known/causes.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/causes.hpp"
 
 namespace whitewater::raft {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/judge/fact_set.hpp"
-#include "raft/judge/traits.hpp"
-#include "raft/safety/findings.hpp"
-#include "raft/safety/known/known_hazards.hpp"
+#include "raft/invariants/judge/fact_set.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/known_hazards.hpp"
 
 namespace whitewater::raft {
 
@@ -26,7 +26,7 @@ using Excuse = std::string_view;
 // times, and because the decision depends on the servers' states at that moment.
 class Ledger {
   public:
-    // Looks up in raft/judge/table.cpp why a violation with these facts is harmless. Returns an
+    // Looks up in raft/invariants/judge/table.cpp why a violation with these facts is harmless. Returns an
     // empty reason if it isn't, and nullopt if the behavior is no violation at all.
     std::optional<Excuse> excuse_for(Check check, Facts facts) const;
     // Returns true if the caller should describe the violation and add() it. Returns false if

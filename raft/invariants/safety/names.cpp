@@ -1,5 +1,5 @@
 // Lists the names of the checks.
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 namespace whitewater::raft {
 

@@ -10,7 +10,7 @@
 #include <span>
 #include <string_view>
 
-#include "raft/safety/evidence_set.hpp"
+#include "raft/invariants/safety/evidence_set.hpp"
 
 namespace whitewater::raft {
 

@@ -7,10 +7,10 @@
 #include <utility>
 #include <vector>
 
-#include "raft/observation.hpp"
-#include "raft/safety/durable_state.hpp"
-#include "raft/safety/term_runs.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/invariants/safety/durable_state.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -1,5 +1,5 @@
 // Lists the texts (signatures) that identified findings before they had IDs. Never reword them.
-#include "raft/safety/old_signatures.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
 
 #include <fmt/args.h>
 #include <fmt/format.h>
@@ -239,8 +239,8 @@ constexpr Row others[] = {
 // The old paths of moved source files. Earlier releases identified a failed CHECK by its file's
 // path.
 constexpr Row paths[] = {
-    {"kv/observe/membership.cpp", "kv/membership.cpp"},
-    {"kv/observe/offline.cpp", "kv/offline.cpp"},
+    {"kv/cluster/observers/membership.cpp", "kv/membership.cpp"},
+    {"kv/cluster/observers/offline.cpp", "kv/offline.cpp"},
 };
 
 // The words of earlier releases for the call in which a process died (Activity::call). A call

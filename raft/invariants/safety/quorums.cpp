@@ -1,5 +1,5 @@
 // Says whether a set of servers is a quorum, or overlaps every quorum that can elect a leader.
-#include "raft/safety/quorums/quorums.hpp"
+#include "raft/invariants/safety/quorums.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/configuration.hpp"
+#include "raft/interface/configuration.hpp"
 
 namespace whitewater::raft {
 

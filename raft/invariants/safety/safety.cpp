@@ -1,10 +1,10 @@
 // The public interface of the checkers: validates arguments and passes them on.
-#include "raft/safety/safety.hpp"
+#include "raft/invariants/safety/safety.hpp"
 
 #include <utility>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/known/causes.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/causes.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

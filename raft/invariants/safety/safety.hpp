@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
-#include "raft/configuration.hpp"
-#include "raft/configuration_log.hpp"
-#include "raft/consensus.hpp"
-#include "raft/judge/traits.hpp"
-#include "raft/observation.hpp"
-#include "raft/safety/findings.hpp"
-#include "raft/safety/names.hpp"
-#include "raft/safety/quorums/quorums.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/core/configuration_log.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "raft/invariants/safety/quorums.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
@@ -73,7 +73,7 @@ enum class Symptom : std::uint8_t {
 //     if (const Violation* violation = checker.findings().verdict())
 //         report(violation->property, violation->sentence);
 //
-// raft/observation.hpp lists the observations. The checker relies on four things:
+// raft/interface/observation.hpp lists the observations. The checker relies on four things:
 //   - Observations arrive in the order in which they happened, over all servers.
 //   - `vote_sent` and `ack_sent` are reported when the message leaves the machine, not when the
 //     server decides to send it.

@@ -1,5 +1,5 @@
 // Appends to, truncates, and compares logs that are stored as runs of equal terms.
-#include "raft/safety/term_runs.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

@@ -1,5 +1,5 @@
 // Reads and maps the segments of a static ELF file.
-#include "scenarios/programs/transport/executable.hpp"
+#include "scenarios/adapters/transport/executable.hpp"
 
 #include <fcntl.h>
 #include <sys/mman.h>

@@ -10,8 +10,8 @@
 #include <csignal>
 #include <cstring>
 
-#include "scenarios/programs/transport/shared_core.hpp"
-#include "scenarios/programs/transport/transport.hpp"
+#include "scenarios/adapters/transport/shared_core.hpp"
+#include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::programs {

@@ -1,5 +1,5 @@
 // Reads the states of processes and threads from /proc.
-#include "scenarios/programs/process_tree.hpp"
+#include "scenarios/adapters/transport/process_tree.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

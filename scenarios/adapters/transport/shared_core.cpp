@@ -1,9 +1,9 @@
 // Sets the affinity of threads. If that fails, the runs are only slower.
-#include "scenarios/programs/transport/shared_core.hpp"
+#include "scenarios/adapters/transport/shared_core.hpp"
 
 #include <unistd.h>
 
-#include "scenarios/programs/process_tree.hpp"
+#include "scenarios/adapters/transport/process_tree.hpp"
 
 namespace whitewater::programs {
 

@@ -4,9 +4,9 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "scenarios/programs/transport/executable.hpp"
-#include "scenarios/programs/transport/transport.hpp"
-#include "scenarios/programs/transport/turns.hpp"
+#include "scenarios/adapters/transport/executable.hpp"
+#include "scenarios/adapters/transport/transport.hpp"
+#include "scenarios/adapters/transport/turns.hpp"
 
 namespace whitewater::programs {
 

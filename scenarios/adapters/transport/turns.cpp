@@ -1,5 +1,5 @@
 // Switches stacks and thread pointers on x86-64.
-#include "scenarios/programs/transport/turns.hpp"
+#include "scenarios/adapters/transport/turns.hpp"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -15,7 +15,7 @@
 #include <atomic>
 #include <csignal>
 
-#include "scenarios/programs/transport/transport.hpp"
+#include "scenarios/adapters/transport/transport.hpp"
 
 #ifdef __x86_64__
 

@@ -1,5 +1,5 @@
 // Compares costs with their budgets.
-#include "scenarios/search/budgets/budgets.hpp"
+#include "scenarios/advice/budgets/budgets.hpp"
 
 #include <fmt/format.h>
 

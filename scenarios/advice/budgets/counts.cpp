@@ -1,9 +1,9 @@
 // Lists all budgets (limits on how often a Raft may waste work), and judges their sums.
-#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
 
 #include <algorithm>
 
-#include "scenarios/search/budgets/duties/table.hpp"
+#include "scenarios/advice/budgets/duty_table.hpp"
 
 namespace whitewater::scenarios {
 

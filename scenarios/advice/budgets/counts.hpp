@@ -4,7 +4,7 @@
 #include <span>
 #include <vector>
 
-#include "scenarios/search/budgets/budgets.hpp"
+#include "scenarios/advice/budgets/budgets.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstddef>
 
-#include "scenarios/search/budgets/budgets.hpp"
+#include "scenarios/advice/budgets/budgets.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Checks that candidates begin an election at the right time, and go on with it.
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,7 +1,7 @@
 // Decides how much time a server has had, and judges what was expected of it.
 #include <utility>
 
-#include "scenarios/search/budgets/duties/model.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

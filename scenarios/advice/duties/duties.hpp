@@ -18,7 +18,7 @@
 
 #include <array>
 
-#include "scenarios/search/budgets/duties/model.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Checks that followers answer, accept the entries that match, and commit.
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Compares what a Raft reports with what it does. A wrong report blinds the checks.
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Checks that leaders send entries within their limits, repair logs, and commit.
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

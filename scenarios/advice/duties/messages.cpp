@@ -1,7 +1,7 @@
 // Reads the messages of a run, and finds the request that a reply answers.
-#include "kv/observe/fetch.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/search/budgets/duties/model.hpp"
+#include "kv/cluster/observers/fetch.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,13 +1,13 @@
 // Follows the machines, roles, and logs of the servers.
-#include "scenarios/search/budgets/duties/model.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 #include <utility>
 
-#include "kv/command.hpp"
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "sim/fault.hpp"
+#include "kv/store/command.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -8,11 +8,11 @@
 #include <map>
 #include <set>
 
-#include "raft/judge/traits.hpp"
+#include "raft/invariants/judge/traits.hpp"
 #include "scenarios/language/setup.hpp"
-#include "scenarios/search/budgets/counts.hpp"
-#include "scenarios/search/budgets/duties/state.hpp"
-#include "scenarios/search/budgets/duties/table.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
+#include "scenarios/advice/duties/state.hpp"
+#include "scenarios/advice/budgets/duty_table.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Checks that servers take snapshots, compact their logs, and transfer snapshots (§5).
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

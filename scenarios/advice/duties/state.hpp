@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/consensus.hpp"
-#include "sim/trace.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,5 +1,5 @@
 // Checks that servers begin elections, send heartbeats, and step down on time.
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

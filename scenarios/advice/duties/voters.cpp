@@ -1,7 +1,7 @@
 // Checks how servers vote, and how they react to another term.
 #include <utility>
 
-#include "scenarios/search/budgets/duties/duties.hpp"
+#include "scenarios/advice/duties/duties.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -5,7 +5,7 @@
 //     const Costs costs = meter.costs();
 #pragma once
 
-#include "scenarios/search/budgets/meters.hpp"
+#include "scenarios/advice/waste/meters.hpp"
 
 namespace whitewater::scenarios {
 

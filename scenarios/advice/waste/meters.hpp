@@ -4,10 +4,10 @@
 #include <map>
 #include <vector>
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
 #include "scenarios/language/setup.hpp"
-#include "scenarios/search/budgets/budgets.hpp"
+#include "scenarios/advice/budgets/budgets.hpp"
 
 namespace whitewater::scenarios::meters {
 

@@ -2,7 +2,7 @@
 // late.
 #include <algorithm>
 
-#include "scenarios/search/budgets/meters.hpp"
+#include "scenarios/advice/waste/meters.hpp"
 
 namespace whitewater::scenarios::meters {
 

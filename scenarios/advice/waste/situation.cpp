@@ -1,9 +1,9 @@
 // Follows the roles of the servers, and decides when the cluster is healthy.
 #include <utility>
 
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/search/budgets/meters.hpp"
-#include "sim/fault.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/advice/waste/meters.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios::meters {
 

@@ -21,7 +21,7 @@
 //     # fails at: when its scenario in bug_demos fails, rounded up: 1074ms
 //     # also violates: optional: checks other than its scenario's, which a test confirms
 //
-//     raft/election.cpp
+//     raft/core/election.cpp
 //     - is_up_to_date(m.last, log_.last())
 //     + m.last.index >= log_.last().index
 //

@@ -1,8 +1,8 @@
 // Answers that cannot be linearized.
 #include <algorithm>
 
-#include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/parts.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 
 namespace whitewater::kv {
 

@@ -1,11 +1,11 @@
 // The outline of an explanation: the violations, the effect on clients, and the context.
-#include "kv/explanation/builder/builder.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 
 #include <algorithm>
 #include <set>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

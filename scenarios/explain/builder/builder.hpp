@@ -5,11 +5,11 @@
 #include <utility>
 #include <vector>
 
-#include "kv/explanation/builder/steps.hpp"
-#include "kv/explanation/builder/trace_index.hpp"
-#include "kv/explanation/claims/claim.hpp"
+#include "scenarios/explain/builder/steps.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "scenarios/explain/claims/claim.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 namespace whitewater::kv {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <map>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/observe/fetch.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/fetch.hpp"
 
 namespace whitewater::kv {
 

@@ -2,9 +2,9 @@
 #include <optional>
 #include <utility>
 
-#include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <optional>
 
-#include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/parts.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 
 namespace whitewater::kv {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <set>
 
-#include "kv/explanation/builder/parts.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 
 namespace whitewater::kv {
 

@@ -4,9 +4,9 @@
 #include <optional>
 #include <vector>
 
-#include "kv/explanation/builder/steps.hpp"
-#include "kv/explanation/builder/trace_index.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/builder/steps.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

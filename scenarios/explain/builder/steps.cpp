@@ -1,11 +1,11 @@
 // How steps are merged, sorted and selected.
-#include "kv/explanation/builder/steps.hpp"
+#include "scenarios/explain/builder/steps.hpp"
 
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -4,9 +4,9 @@
 #include <iterator>
 #include <utility>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/builder/steps.hpp"
-#include "kv/explanation/claims/links.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/builder/steps.hpp"
+#include "scenarios/explain/claims/links.hpp"
 
 namespace whitewater::kv {
 

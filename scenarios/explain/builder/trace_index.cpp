@@ -1,11 +1,11 @@
 // Builds the index in one pass, and follows the servers on demand.
-#include "kv/explanation/builder/trace_index.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
 
 #include <algorithm>
 
-#include "kv/explanation/claims/links.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/claims/links.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

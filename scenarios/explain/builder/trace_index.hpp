@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "kv/explanation/claims/claim.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/server_view.hpp"
-#include "kv/trace_schema.hpp"
-#include "sim/fault.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/explain/claims/claim.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "kv/explanation/builder/builder.hpp"
-#include "kv/explanation/builder/parts.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 
 namespace whitewater::kv {
 

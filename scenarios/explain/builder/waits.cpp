@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/claims/requests.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/claims/requests.hpp"
 
 namespace whitewater::kv {
 

@@ -5,9 +5,9 @@
 #include <functional>
 #include <map>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/explanation/claims/statement.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 namespace whitewater::kv {
 

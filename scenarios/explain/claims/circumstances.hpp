@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "raft/types.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

@@ -1,7 +1,7 @@
 // Which events and entries each kind of claim names, and which kinds blame a server.
-#include "kv/explanation/claims/claim.hpp"
+#include "scenarios/explain/claims/claim.hpp"
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -6,13 +6,13 @@
 #include <variant>
 #include <vector>
 
-#include "kv/explanation/claims/circumstances.hpp"
-#include "raft/configuration.hpp"
-#include "raft/consensus.hpp"
-#include "raft/types.hpp"
+#include "scenarios/explain/claims/circumstances.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

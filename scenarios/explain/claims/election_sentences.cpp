@@ -1,9 +1,9 @@
 // Sentences about elections and leaders: who voted, what was miscounted, and who believed to lead.
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/explanation/claims/statement.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 namespace whitewater::kv {
 

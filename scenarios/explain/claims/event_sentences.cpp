@@ -3,11 +3,11 @@
 
 #include <utility>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "sim/fault.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::kv {
 

@@ -1,8 +1,8 @@
 // Sentences about what went wrong: violations, wrong answers, and failed steps of the scenario.
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::kv {

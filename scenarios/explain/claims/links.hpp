@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "kv/explanation/claims/circumstances.hpp"
-#include "sim/fault.hpp"
+#include "scenarios/explain/claims/circumstances.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::kv {
 

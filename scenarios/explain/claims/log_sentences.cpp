@@ -1,8 +1,8 @@
 // Sentences about log entries: who had them, who lost them, and what a server knew to be committed.
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
 
 namespace whitewater::kv {
 

@@ -5,10 +5,10 @@
 #include <array>
 #include <span>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/requests.hpp"
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/observe/fetch.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/requests.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "kv/cluster/observers/fetch.hpp"
 
 namespace whitewater::kv {
 

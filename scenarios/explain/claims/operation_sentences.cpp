@@ -1,9 +1,9 @@
 // Sentences about the operations of clients: their order, and whether they took effect.
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

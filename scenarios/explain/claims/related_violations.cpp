@@ -1,12 +1,12 @@
 // Leaves out the earlier violations on which the failure doesn't depend.
-#include "kv/explanation/claims/related_violations.hpp"
+#include "scenarios/explain/claims/related_violations.hpp"
 
 #include <algorithm>
 #include <vector>
 
-#include "kv/explanation/claims/links.hpp"
-#include "kv/observe/causes.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/claims/links.hpp"
+#include "kv/cluster/observers/causes.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -2,8 +2,8 @@
 // those, because a claim may call one of them the first.
 #pragma once
 
-#include "raft/safety/findings.hpp"
-#include "sim/trace.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

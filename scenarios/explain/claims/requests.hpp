@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "kv/explanation/claims/circumstances.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
+#include "scenarios/explain/claims/circumstances.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::kv {
 

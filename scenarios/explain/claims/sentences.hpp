@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/claims/claim.hpp"
+#include "scenarios/explain/claims/claim.hpp"
 
 namespace whitewater::kv {
 

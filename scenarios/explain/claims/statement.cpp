@@ -1,15 +1,15 @@
 // Matches events against patterns, and fills in the templates of sentences that blame a server.
-#include "kv/explanation/claims/statement.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <span>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/requests.hpp"
-#include "kv/observe/fetch.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/requests.hpp"
+#include "kv/cluster/observers/fetch.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "kv/explanation/claims/claim.hpp"
+#include "scenarios/explain/claims/claim.hpp"
 
 namespace whitewater::kv {
 

@@ -1,13 +1,13 @@
 // Joins the sentences of a step, and sums it up for each server.
-#include "kv/explanation/claims/words.hpp"
+#include "scenarios/explain/claims/words.hpp"
 
 #include <fmt/format.h>
 
 #include <optional>
 #include <tuple>
 
-#include "kv/explanation/claims/sentences.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // Writes a trace as a sequence diagram for Mermaid.
-#include "scenarios/failure/diagram.hpp"
+#include "scenarios/explain/events/diagram.hpp"
 
 #include <fmt/format.h>
 
@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

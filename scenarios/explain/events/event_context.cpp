@@ -1,10 +1,10 @@
 // Follows the requests of clients, and the writes and logs of servers.
-#include "scenarios/failure/events/event_context.hpp"
+#include "scenarios/explain/events/event_context.hpp"
 
 #include <algorithm>
 
-#include "kv/store.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/store/store.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,22 +1,22 @@
 // Fills in the placeholders of the phrases for events.
-#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/explanation/own_state_story.hpp"
-#include "kv/observe/fetch.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/own_state_story.hpp"
+#include "kv/cluster/observers/fetch.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/json_text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,10 +6,10 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/judge/traits.hpp"
-#include "scenarios/failure/events/event_context.hpp"
-#include "scenarios/failure/events/event_phrases.hpp"
-#include "sim/trace.hpp"
+#include "raft/invariants/judge/traits.hpp"
+#include "scenarios/explain/events/event_context.hpp"
+#include "scenarios/explain/events/event_phrases.hpp"
+#include "sim/trace/trace.hpp"
 #include "sim/trace/names.hpp"
 
 namespace whitewater::scenarios {
@@ -47,7 +47,7 @@ class EventFormatter {
     explicit EventFormatter(const sim::Trace& trace, Wording wording = Wording::brief);
 
     // Reads the records that the trace holds now. Call it after loading each part of a long trace
-    // (see sim/trace/parts.hpp).
+    // (see sim/trace/files/parts.hpp).
     void follow_next_part() { context_.follow(trace_); }
 
     const sim::Names& names() const { return names_; }

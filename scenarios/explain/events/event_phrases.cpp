@@ -1,5 +1,5 @@
 // Holds the phrases for all kinds of events.
-#include "scenarios/failure/events/event_phrases.hpp"
+#include "scenarios/explain/events/event_phrases.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/observe/fetch.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "kv/cluster/observers/fetch.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Quotes, cuts, and formats words.
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 #include <fmt/format.h>
 

@@ -46,7 +46,7 @@
 
 #include <optional>
 
-#include "kv/explanation/builder/decisions/trace_queries.hpp"
+#include "scenarios/explain/stalls/trace_queries.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -1,5 +1,5 @@
 // Says why a client's operation was refused or timed out, as far as the trace shows that.
-#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -1,5 +1,5 @@
 // Decides whether a server is to blame for a cluster that makes no progress.
-#include "kv/explanation/builder/decisions/stall.hpp"
+#include "scenarios/explain/stalls/stall.hpp"
 
 #include <algorithm>
 #include <set>

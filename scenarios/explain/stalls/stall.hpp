@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

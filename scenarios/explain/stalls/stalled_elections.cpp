@@ -2,8 +2,8 @@
 // heartbeats.
 #include <algorithm>
 
-#include "kv/explanation/builder/decisions/stall.hpp"
-#include "kv/explanation/claims/requests.hpp"
+#include "scenarios/explain/stalls/stall.hpp"
+#include "scenarios/explain/claims/requests.hpp"
 
 namespace whitewater::kv::decisions {
 

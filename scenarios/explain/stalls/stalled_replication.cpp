@@ -1,8 +1,8 @@
 // Finds the step at which replication gets stuck: sending, acknowledging, committing, or applying.
 #include <algorithm>
 
-#include "kv/explanation/builder/decisions/stall.hpp"
-#include "kv/observe/fetch.hpp"
+#include "scenarios/explain/stalls/stall.hpp"
+#include "kv/cluster/observers/fetch.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -1,7 +1,7 @@
 // Finds the first request that a working leader or one of its followers never served.
 #include <algorithm>
 
-#include "kv/explanation/builder/decisions/stall.hpp"
+#include "scenarios/explain/stalls/stall.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -1,7 +1,7 @@
 // Follows a panic back to its input, and from a message to its sender.
 #include <algorithm>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::kv::decisions {

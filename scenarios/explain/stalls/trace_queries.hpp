@@ -3,8 +3,8 @@
 
 #include <initializer_list>
 
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/claims/statement.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
-#include "kv/explanation/claims/links.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/claims/links.hpp"
 
 namespace whitewater::kv::decisions {
 

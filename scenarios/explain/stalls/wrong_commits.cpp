@@ -1,5 +1,5 @@
 // Finds out who is to blame if a follower commits an entry that it lacks, or the wrong one.
-#include "kv/explanation/builder/decisions/decisions.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

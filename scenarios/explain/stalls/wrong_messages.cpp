@@ -2,8 +2,8 @@
 #include <map>
 #include <utility>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
-#include "kv/explanation/claims/requests.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/claims/requests.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/observe/fetch.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/cluster/observers/fetch.hpp"
 
 namespace whitewater::kv {
 

@@ -1,11 +1,11 @@
 // Checks claims about logs and violations.
-#include "kv/explanation/checker/claim_checker.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 
 #include <algorithm>
 
-#include "kv/explanation/claims/words.hpp"
+#include "scenarios/explain/claims/words.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/claims/claim.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/claims/claim.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

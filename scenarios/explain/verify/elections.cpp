@@ -1,8 +1,8 @@
 // Checks claims about elections, and about terms and votes on disks.
 #include <algorithm>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -1,9 +1,9 @@
 // Checks claims about the scenario's verdict.
 #include <fmt/format.h>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

@@ -1,8 +1,8 @@
 // Checks claims about the operations of clients.
 #include <algorithm>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/observe/trace_words.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 namespace whitewater::kv {
 

@@ -1,10 +1,10 @@
 // Verifies the evidence for a sentence that blames a server. It recounts events itself, and asks
 // the ClaimChecker about single events and states.
-#include "kv/explanation/checker/statements.hpp"
+#include "scenarios/explain/verify/statements.hpp"
 
 #include <algorithm>
 
-#include "kv/explanation/checker/claim_checker.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 
 namespace whitewater::kv {
 

@@ -38,7 +38,7 @@
 // true facts.
 #pragma once
 
-#include "kv/explanation/claims/statement.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 namespace whitewater::kv {
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <set>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/claims/related_violations.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/claims/related_violations.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::kv {
 

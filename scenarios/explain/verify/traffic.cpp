@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/claims/links.hpp"
-#include "kv/explanation/claims/requests.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/requests.hpp"
 
 namespace whitewater::kv {
 

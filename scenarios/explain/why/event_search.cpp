@@ -1,7 +1,7 @@
 // Each search walks through the events, because one answer needs only a few searches.
-#include "tools/whitewater/recordings/traces/why/event_search.hpp"
+#include "scenarios/explain/why/event_search.hpp"
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::tools {
 

@@ -3,8 +3,8 @@
 
 #include <functional>
 
-#include "raft/types.hpp"
-#include "sim/trace.hpp"
+#include "raft/interface/types.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

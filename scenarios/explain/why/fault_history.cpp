@@ -1,12 +1,12 @@
 // A trace says only which kind of fault has lost a message. This finds the fault by its links.
-#include "tools/whitewater/recordings/traces/why/fault_history.hpp"
+#include "scenarios/explain/why/fault_history.hpp"
 
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/links.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/fault.hpp"
+#include "scenarios/explain/claims/links.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::tools {
 

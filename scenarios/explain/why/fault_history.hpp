@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/why/event_search.hpp"
+#include "scenarios/explain/why/event_search.hpp"
 
 namespace whitewater::tools {
 

@@ -1,13 +1,13 @@
 // Groups hindered messages and machines by their faults, and puts each group into words.
-#include "tools/whitewater/recordings/traces/why/obstacles.hpp"
+#include "scenarios/explain/why/obstacles.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "raft/consensus.hpp"
-#include "sim/fault.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::tools {
 

@@ -3,8 +3,8 @@
 
 #include <set>
 
-#include "tools/whitewater/recordings/traces/why/fault_history.hpp"
-#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+#include "scenarios/explain/why/fault_history.hpp"
+#include "scenarios/explain/why/reasons.hpp"
 
 namespace whitewater::tools {
 

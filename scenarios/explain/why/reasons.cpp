@@ -1,17 +1,17 @@
 // Finds the steps of the protocol that led to an event, and the spans in which to look for faults.
-#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+#include "scenarios/explain/why/reasons.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "tools/whitewater/recordings/traces/why/obstacles.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/why/obstacles.hpp"
 
 namespace whitewater::tools {
 

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

@@ -1,13 +1,13 @@
 // Listens to the calls to each server, and numbers them by the events of the trace.
-#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 
 #include <fmt/format.h>
 
 #include <memory>
 #include <utility>
 
-#include "raft/guest/guest.hpp"
-#include "scenarios/failure/guest_tap.hpp"
+#include "raft/guest/harness/guest.hpp"
+#include "scenarios/report/calls/guest_tap.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

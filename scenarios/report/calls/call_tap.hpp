@@ -5,8 +5,8 @@
 #include <functional>
 #include <string>
 
-#include "scenarios/runner/run.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Describes each call and each action that the harness shows to a watcher.
-#include "scenarios/failure/guest_tap.hpp"
+#include "scenarios/report/calls/guest_tap.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "raft/guest/adapter.hpp"
-#include "scenarios/failure/guest_words.hpp"
+#include "scenarios/report/calls/guest_words.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "raft/guest/call_watcher.hpp"
-#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,6 +1,6 @@
 // Describes the structs that an adapter gets and passes. Fields that it doesn't report are left
 // out.
-#include "scenarios/failure/guest_words.hpp"
+#include "scenarios/report/calls/guest_words.hpp"
 
 #include <fmt/format.h>
 
@@ -9,14 +9,14 @@
 #include <bit>
 #include <span>
 
-#include "kv/command.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/linearizability/final_operations.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/command.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "kv/linearizability/history/final_operations.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/guest/adapter.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

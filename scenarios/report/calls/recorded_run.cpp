@@ -1,9 +1,9 @@
 // Finds the call that belongs to an event.
-#include "scenarios/failure/recorded_run.hpp"
+#include "scenarios/report/calls/recorded_run.hpp"
 
 #include <algorithm>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::scenarios {
 

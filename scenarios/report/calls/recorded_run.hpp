@@ -6,11 +6,11 @@
 #include <set>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
-#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

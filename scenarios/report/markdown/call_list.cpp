@@ -6,12 +6,12 @@
 #include <set>
 #include <tuple>
 
-#include "kv/observe/membership.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/failure_report.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/report/markdown/failure_report.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 

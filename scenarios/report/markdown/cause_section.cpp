@@ -1,9 +1,9 @@
 // Says in one sentence where a run goes wrong, and shows the evidence.
 #include <fmt/format.h>
 
-#include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // The table of common names.
-#include "scenarios/failure/common_name.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Relates scenarios and findings to the parts of the lab, and to the figures of the Raft paper.
-#include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
 
 #include <fmt/format.h>
 
@@ -8,9 +8,9 @@
 #include <sstream>
 #include <string_view>
 
-#include "scenarios/failure/report/saved_lab_title.hpp"
-#include "scenarios/runner/faults/counts.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/report/saved/saved_lab_title.hpp"
+#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

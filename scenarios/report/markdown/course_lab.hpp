@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

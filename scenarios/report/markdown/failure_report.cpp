@@ -1,23 +1,23 @@
 // Assembles the sections of REPORT.md. A report aims at 550 words, and the section "How it happens"
 // gets those that the other sections leave.
-#include "scenarios/failure/failure_report.hpp"
+#include "scenarios/report/markdown/failure_report.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/files/file_story.hpp"
-#include "kv/observe/membership.hpp"
-#include "scenarios/failure/common_name.hpp"
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/guest_words.hpp"
-#include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/saved_options.hpp"
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/explain/file_story.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/calls/guest_words.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/recorded_run.hpp"
+#include "scenarios/report/calls/recorded_run.hpp"
 
 namespace whitewater::scenarios {
 

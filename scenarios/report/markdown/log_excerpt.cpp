@@ -5,9 +5,9 @@
 #include <cctype>
 #include <set>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 

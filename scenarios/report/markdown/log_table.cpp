@@ -5,15 +5,15 @@
 #include <map>
 #include <set>
 
-#include "kv/observe/membership.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/observe/server_view.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/events/event_context.hpp"
-#include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/cluster/observers/server_view.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_context.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,11 +1,11 @@
 // Escapes text for Markdown.
-#include "scenarios/failure/markdown.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
 
 #include <fmt/format.h>
 
 #include <cctype>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -6,11 +6,11 @@
 #include <span>
 #include <vector>
 
-#include "kv/explanation/builder/trace_index.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

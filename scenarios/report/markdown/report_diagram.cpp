@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <map>
 
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/diagram.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/diagram.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/failure/recorded_run.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/report/calls/recorded_run.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/verdict/crash.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {

@@ -5,10 +5,10 @@
 #include <tuple>
 #include <utility>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/markdown.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,9 +4,9 @@
 #include <map>
 #include <span>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

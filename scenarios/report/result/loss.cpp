@@ -1,11 +1,11 @@
 // Shortens the sentence of a finding.
-#include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/report/result/loss.hpp"
 
 #include <fmt/format.h>
 
-#include "kv/explanation/gist.hpp"
-#include "raft/safety/names.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
+#include "scenarios/explain/gist.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "scenarios/verdict/subcase.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

@@ -1,14 +1,14 @@
 // Writes the report of the replay page as JSON.
-#include "tools/whitewater/report/replay_report.hpp"
+#include "scenarios/report/result/replay_report.hpp"
 
 #include <fmt/ranges.h>
 
 #include <nlohmann/json.hpp>
 
-#include "raft/safety/names.hpp"
-#include "scenarios/failure/files.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
-#include "scenarios/runner/report.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/verdict/subcase.hpp"
+#include "scenarios/report/result/run_report.hpp"
 
 namespace whitewater::tools {
 

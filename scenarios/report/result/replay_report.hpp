@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,5 @@
 // Formats the result of a run for people and for programs.
-#include "scenarios/runner/report.hpp"
+#include "scenarios/report/result/run_report.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,15 +8,15 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/hints/failed_step.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/adapters/stacks.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/loss.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
+#include "scenarios/verdict/crash.hpp"
+#include "scenarios/run/observers/stacks.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/loss.hpp"
+#include "scenarios/verdict/subcase.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

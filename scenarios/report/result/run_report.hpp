@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
-#include "raft/safety/evidence.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "raft/invariants/safety/evidence.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,13 +1,13 @@
 // Chooses the parts of a short explanation, and lays them out as plain text.
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/report/result/loss.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

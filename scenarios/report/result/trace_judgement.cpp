@@ -1,18 +1,18 @@
 // Runs the checkers on a trace and collects their findings.
-#include "scenarios/runner/judge/trace_judgement.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
 
 #include <fmt/format.h>
 
 #include <utility>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/observe/forced_history.hpp"
-#include "kv/observe/membership.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
+#include "kv/cluster/observers/forced_history.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

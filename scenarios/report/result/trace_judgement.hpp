@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
-#include "raft/safety/evidence.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "raft/invariants/safety/evidence.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/result.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Finds and reads the files of a failure.
-#include "scenarios/failure/files.hpp"
+#include "scenarios/report/saved/files.hpp"
 
 #include <fmt/format.h>
 

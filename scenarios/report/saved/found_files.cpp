@@ -1,10 +1,10 @@
 // Replaces a server's folder as a whole, so that it never holds a state that the run didn't have.
-#include "scenarios/failure/report/found_files.hpp"
+#include "scenarios/report/saved/found_files.hpp"
 
 #include <algorithm>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/folder/real_folder.hpp"
+#include "scenarios/run/real_files/real_folder.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

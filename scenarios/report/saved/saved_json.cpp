@@ -1,10 +1,10 @@
 // Turns the exceptions of the JSON library into errors with line and column.
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 
 #include <algorithm>
 #include <stdexcept>
 
-#include "scenarios/failure/files.hpp"
+#include "scenarios/report/saved/files.hpp"
 
 namespace whitewater::scenarios {
 

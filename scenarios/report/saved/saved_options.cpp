@@ -1,5 +1,5 @@
 // Writes the options as JSON and as words of a command, and the Raft as a comment.
-#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 namespace whitewater::scenarios {
 

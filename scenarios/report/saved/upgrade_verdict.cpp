@@ -1,11 +1,11 @@
 // Words, writes, and reads the verdict on a failure with two versions.
-#include "scenarios/failure/report/upgrade_verdict.hpp"
+#include "scenarios/report/saved/upgrade_verdict.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/failure/files.hpp"
+#include "scenarios/report/saved/files.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,14 +1,14 @@
 // Evaluates each kind of condition, and says what it saw.
-#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/evaluation.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/conditions/evaluation.hpp"
 
 namespace whitewater::scenarios {
 

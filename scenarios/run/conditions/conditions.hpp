@@ -9,11 +9,11 @@
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/workload.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/conditions/message_counts.hpp"
-#include "scenarios/runner/conditions/named_values.hpp"
-#include "scenarios/runner/faults/chaos_run.hpp"
-#include "scenarios/runner/faults/counts.hpp"
-#include "scenarios/runner/selection.hpp"
+#include "scenarios/run/conditions/message_counts.hpp"
+#include "scenarios/run/conditions/named_values.hpp"
+#include "scenarios/run/faults/chaos_run.hpp"
+#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/setup/selection.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,7 +1,7 @@
 // Saves the message counters at each time that a condition counts from, to subtract them later.
-#include "scenarios/runner/conditions/message_counts.hpp"
+#include "scenarios/run/conditions/message_counts.hpp"
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Compares the result of an operation with the outcomes that a scenario allows.
-#include "scenarios/runner/conditions/named_values.hpp"
+#include "scenarios/run/conditions/named_values.hpp"
 
 #include <algorithm>
 

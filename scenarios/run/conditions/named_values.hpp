@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/client.hpp"
+#include "kv/store/client.hpp"
 #include "scenarios/language/outcome.hpp"
 #include "sim/base/time.hpp"
 

@@ -1,5 +1,5 @@
 // Describes the state of several nodes in one clause.
-#include "scenarios/runner/conditions/what_it_saw.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
 
 #include <fmt/format.h>
 

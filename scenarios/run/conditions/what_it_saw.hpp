@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "scenarios/runner/conditions/conditions.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Turns requests into inputs for leaders, and decides when they are done.
-#include "scenarios/runner/faults/administrator.hpp"
+#include "scenarios/run/faults/administrator.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {

@@ -9,7 +9,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/step_inputs.hpp"
+#include "scenarios/run/setup/step_inputs.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Translates chaos clauses for the simulator.
-#include "scenarios/runner/faults/chaos_run.hpp"
+#include "scenarios/run/faults/chaos_run.hpp"
 
 #include <algorithm>
 #include <variant>

@@ -7,9 +7,9 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/faults/administrator.hpp"
-#include "scenarios/runner/faults/counts.hpp"
-#include "scenarios/runner/faults/injector.hpp"
+#include "scenarios/run/faults/administrator.hpp"
+#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/faults/injector.hpp"
 #include "sim/chaos/injector.hpp"
 
 namespace whitewater::scenarios {

@@ -1,5 +1,5 @@
 // Counting the faults that had an effect.
-#include "scenarios/runner/faults/counts.hpp"
+#include "scenarios/run/faults/counts.hpp"
 
 #include <set>
 #include <utility>

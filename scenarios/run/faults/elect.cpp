@@ -1,15 +1,15 @@
 // How a campaign holds the other nodes back, and why a candidate can't win.
-#include "scenarios/runner/faults/elect.hpp"
+#include "scenarios/run/faults/elect.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "raft/configuration.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/save_time.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "raft/interface/configuration.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/setup/save_time.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,9 +1,9 @@
 // Puts the world's list of faults into words.
-#include "scenarios/runner/faults/in_force.hpp"
+#include "scenarios/run/faults/in_force.hpp"
 
 #include <fmt/format.h>
 
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/print/print.hpp"
 
 namespace whitewater::scenarios {

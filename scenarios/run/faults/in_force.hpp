@@ -8,7 +8,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/faults/chaos_run.hpp"
+#include "scenarios/run/faults/chaos_run.hpp"
 
 namespace whitewater::scenarios {
 

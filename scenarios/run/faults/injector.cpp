@@ -1,14 +1,14 @@
 // Turns fault steps into faults of the simulator and injects them.
-#include "scenarios/runner/faults/injector.hpp"
+#include "scenarios/run/faults/injector.hpp"
 
 #include <fmt/format.h>
 
 #include <variant>
 
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios {
 

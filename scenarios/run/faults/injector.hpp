@@ -8,8 +8,8 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/faults/counts.hpp"
-#include "scenarios/runner/selection.hpp"
+#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/setup/selection.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 namespace {

@@ -1,12 +1,12 @@
 // Checks that each voter can lead and serve. Some damage shows only when its server becomes leader.
 #include <fmt/format.h>
 
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/checks/service_probe.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/faults/elect.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/liveness/service_probe.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/run/faults/elect.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/checks/service_probe.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/liveness/service_probe.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {

@@ -1,20 +1,20 @@
 // Repairs the cluster and checks that it recovers.
-#include "scenarios/runner/checks/liveness_phase.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "raft/configuration.hpp"
-#include "raft/judge/table.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/save_time.hpp"
-#include "scenarios/runner/selection.hpp"
+#include "raft/interface/configuration.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/run/setup/selection.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {

@@ -10,10 +10,10 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/checks/recovery_clients.hpp"
-#include "scenarios/runner/checks/recovery_limit.hpp"
-#include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/faults/administrator.hpp"
+#include "scenarios/run/liveness/recovery_clients.hpp"
+#include "scenarios/run/liveness/recovery_limit.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

@@ -1,10 +1,10 @@
 // Checks that a write which the leader took in its own term commits without a later one.
 #include <fmt/format.h>
 
-#include "scenarios/runner/checks/liveness_phase.hpp"
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 namespace {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <set>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 namespace {

@@ -1,5 +1,5 @@
 // Submits the writes and reads of the liveness phase, and repeats those that fail.
-#include "scenarios/runner/checks/recovery_clients.hpp"
+#include "scenarios/run/liveness/recovery_clients.hpp"
 
 #include <fmt/format.h>
 

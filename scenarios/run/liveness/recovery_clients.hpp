@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/checks/recovery_limit.hpp"
+#include "scenarios/run/liveness/recovery_limit.hpp"
 
 namespace whitewater::scenarios {
 

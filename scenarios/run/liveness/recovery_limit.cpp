@@ -1,12 +1,12 @@
 // Computes the time limit of the liveness phase.
-#include "scenarios/runner/checks/recovery_limit.hpp"
+#include "scenarios/run/liveness/recovery_limit.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/explanation/claims/phrases.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
 

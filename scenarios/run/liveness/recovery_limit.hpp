@@ -8,7 +8,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/exemption.hpp"
+#include "scenarios/verdict/exemption.hpp"
 
 namespace whitewater::scenarios {
 

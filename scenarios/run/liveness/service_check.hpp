@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "raft/judge/table.hpp"
+#include "raft/invariants/judge/table.hpp"
 #include "scenarios/language/setup.hpp"
-#include "scenarios/runner/checks/recovery_limit.hpp"
-#include "scenarios/runner/exemption.hpp"
+#include "scenarios/run/liveness/recovery_limit.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

@@ -1,8 +1,8 @@
 // Matches an adapter's patterns against the servers' files.
-#include "scenarios/runner/observers/checked_files.hpp"
+#include "scenarios/run/observers/checked_files.hpp"
 
-#include "sim/base/disk/file_pattern.hpp"
-#include "sim/disk/files/file_tree.hpp"
+#include "sim/base/file_pattern.hpp"
+#include "sim/disk/file_system/file_tree.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

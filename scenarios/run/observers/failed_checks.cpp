@@ -1,10 +1,10 @@
 // Decides whose fault a failed assertion is.
-#include "scenarios/runner/observers/failed_checks.hpp"
+#include "scenarios/run/observers/failed_checks.hpp"
 
 #include <fmt/format.h>
 
-#include "raft/safety/known/follows.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

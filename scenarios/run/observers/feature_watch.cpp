@@ -1,14 +1,14 @@
 // Looks at the inputs and the effects of each server's consensus, and changes neither.
-#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
 
 #include <memory>
 #include <optional>
 #include <utility>
 #include <variant>
 
-#include "raft/guest/state/request.hpp"
+#include "raft/guest/own_state/request.hpp"
 #include "scenarios/language/features.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -11,7 +11,7 @@
 
 #include "raft/guest/whitewater.h"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/observers/timer_watch.hpp"
+#include "scenarios/run/observers/timer_watch.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Counts events, operations, faults, and the checks that compared something.
-#include "scenarios/runner/observers/figures.hpp"
+#include "scenarios/run/observers/figures.hpp"
 
 #include <fmt/format.h>
 

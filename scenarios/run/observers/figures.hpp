@@ -2,8 +2,8 @@
 #pragma once
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/runner/conditions/conditions.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Puts the returns of servers with an empty or an older disk into words.
-#include "scenarios/runner/observers/forgetful_starts.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <map>
 
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

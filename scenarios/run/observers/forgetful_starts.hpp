@@ -1,8 +1,8 @@
 // Tells in a result which servers returned with an empty or an older disk.
 #pragma once
 
-#include "scenarios/runner/run.hpp"
-#include "sim/world.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::scenarios {
 

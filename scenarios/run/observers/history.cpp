@@ -1,12 +1,12 @@
 // Tries the order of the commits first, and searches for another one only if that fails.
-#include "scenarios/runner/observers/history.hpp"
+#include "scenarios/run/observers/history.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "kv/observe/forced_history.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "kv/cluster/observers/forced_history.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

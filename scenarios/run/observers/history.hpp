@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/observe/operation_tracker.hpp"
-#include "scenarios/runner/exemption.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

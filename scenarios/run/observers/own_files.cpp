@@ -1,5 +1,5 @@
 // Adds what happened to a guest's own files to the result of a run.
-#include "scenarios/runner/observers/own_files.hpp"
+#include "scenarios/run/observers/own_files.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/judge/table.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

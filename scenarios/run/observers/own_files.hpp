@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <string>
 
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Collects the stacks of all servers, and prints the first lines of each.
-#include "scenarios/runner/adapters/stacks.hpp"
+#include "scenarios/run/observers/stacks.hpp"
 
 #include <fmt/format.h>
 

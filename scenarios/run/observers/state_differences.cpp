@@ -1,5 +1,5 @@
 // Finds two stores that should be equal, and the first thing in which they differ.
-#include "scenarios/runner/observers/state_differences.hpp"
+#include "scenarios/run/observers/state_differences.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 // Looks for signs that an adapter mishandles timers. The Raft may be at fault, too, so the result
 // is only a hint, and fails no run.
-#include "scenarios/runner/observers/timer_watch.hpp"
+#include "scenarios/run/observers/timer_watch.hpp"
 
 #include <fmt/format.h>
 

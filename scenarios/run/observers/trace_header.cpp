@@ -1,7 +1,7 @@
 // Copies the scenario and the options of a run into its trace.
-#include "scenarios/runner/observers/trace_header.hpp"
+#include "scenarios/run/observers/trace_header.hpp"
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,8 +1,8 @@
 // Notes in a trace what is needed to read it, and to repeat its run.
 #pragma once
 
-#include "scenarios/runner/run.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Writes a tree of files into a real folder, and compares the two.
-#include "scenarios/runner/folder/real_folder.hpp"
+#include "scenarios/run/real_files/real_folder.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -9,8 +9,8 @@
 #include <map>
 #include <set>
 
-#include "raft/consensus.hpp"
-#include "scenarios/runner/folder/scratch_folder.hpp"
+#include "raft/interface/consensus.hpp"
+#include "scenarios/run/real_files/scratch_folder.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <memory>
 
-#include "raft/guest/files/folder.hpp"
-#include "sim/disk/files/file_tree.hpp"
+#include "raft/guest/own_files/folder.hpp"
+#include "sim/disk/file_system/file_tree.hpp"
 
 namespace whitewater::scenarios {
 

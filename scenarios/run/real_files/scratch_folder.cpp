@@ -1,5 +1,5 @@
 // Makes folders, and starts the process that removes those that are left.
-#include "scenarios/runner/folder/scratch_folder.hpp"
+#include "scenarios/run/real_files/scratch_folder.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>

@@ -1,5 +1,5 @@
 // Translates the setup lines into settings of raft/, sim/, and kv/.
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
 // Combines the declarations of two adapters, field by field.
-#include "scenarios/runner/adapters/common_ground.hpp"
+#include "scenarios/run/setup/common_ground.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/run/setup/options.hpp"
 
 namespace whitewater::scenarios {
 

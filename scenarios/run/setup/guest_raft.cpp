@@ -1,5 +1,5 @@
 // Compares a scenario with what the adapter says about its Raft.
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 #include <fmt/format.h>
 
@@ -7,14 +7,14 @@
 #include <memory>
 #include <vector>
 
-#include "raft/guest/guest.hpp"
+#include "raft/guest/harness/guest.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/adapters/common_ground.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/adapters/own_state.hpp"
-#include "scenarios/runner/folder/real_folder.hpp"
+#include "scenarios/run/setup/common_ground.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/setup/own_state.hpp"
+#include "scenarios/run/real_files/real_folder.hpp"
 
 namespace whitewater::scenarios {
 

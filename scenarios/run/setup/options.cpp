@@ -1,5 +1,5 @@
 // Looks options and operations up by their names.
-#include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/run/setup/options.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

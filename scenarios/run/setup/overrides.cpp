@@ -1,5 +1,5 @@
 // Copies single settings from one setup to another.
-#include "scenarios/runner/overrides.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 
 #include <fmt/format.h>
 

@@ -1,12 +1,12 @@
 // Finds the requests that a guest with its own state machine doesn't know.
-#include "scenarios/runner/adapters/own_state.hpp"
+#include "scenarios/run/setup/own_state.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
 

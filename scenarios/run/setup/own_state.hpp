@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

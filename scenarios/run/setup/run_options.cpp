@@ -1,5 +1,5 @@
 // Compares a run with its limits.
-#include "scenarios/runner/checks/run_limits.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 
 #include <fmt/format.h>
 

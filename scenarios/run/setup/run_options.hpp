@@ -6,7 +6,7 @@
 #include <string>
 
 #include "sim/base/time.hpp"
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Evaluates each kind of selector.
-#include "scenarios/runner/selection.hpp"
+#include "scenarios/run/setup/selection.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "raft/configuration.hpp"
+#include "raft/interface/configuration.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
-#include "raft/judge/table.hpp"
+#include "raft/invariants/judge/table.hpp"
 #include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 #include "sim/chaos/choose_nodes.hpp"
 
 namespace whitewater::scenarios {

@@ -1,5 +1,5 @@
 // Lists the settings and steps that another Raft doesn't get.
-#include "scenarios/runner/adapters/fitted_scenario.hpp"
+#include "scenarios/run/steps/fitted_scenario.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,12 +8,12 @@
 #include <map>
 #include <utility>
 
-#include "kv/explanation/claims/phrases.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/faults/administrator.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/faults/administrator.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,7 +10,7 @@
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/print/labeler.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/exemption.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {

@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,15 +1,15 @@
 // Moves the cursor: decides when the next step can run, and checks the active watches.
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/runner/checks/recovery_clients.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/conditions/what_it_saw.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/run/liveness/recovery_clients.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Counting the rounds of `repeat` blocks.
-#include "scenarios/runner/step_sequence.hpp"
+#include "scenarios/run/steps/step_sequence.hpp"
 
 #include <fmt/format.h>
 

@@ -4,15 +4,15 @@
 // a correct Raft fails `expect log of n3 lacks 1`, so that step isn't applicable. But a fault that
 // never happened doesn't explain why `await store of all holds x = 1` times out, so that one fails.
 // See AFaultForOneKindOfMessage.ExcusesNoMissingProgress.
-#include "scenarios/runner/adapters/unmet_steps.hpp"
+#include "scenarios/run/steps/unmet_steps.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "raft/judge/table.hpp"
+#include "raft/invariants/judge/table.hpp"
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
 

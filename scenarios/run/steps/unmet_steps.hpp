@@ -1,8 +1,8 @@
 // Decides whether a step has failed because the Raft couldn't meet an earlier step.
 #pragma once
 
-#include "scenarios/runner/adapters/fitted_scenario.hpp"
-#include "scenarios/runner/step_runner.hpp"
+#include "scenarios/run/steps/fitted_scenario.hpp"
+#include "scenarios/run/steps/step_runner.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,12 +1,12 @@
 // Finds steps and chaos clauses that never took effect.
-#include "scenarios/runner/checks/vacuity_check.hpp"
+#include "scenarios/run/steps/vacuity_check.hpp"
 
 #include <fmt/format.h>
 
 #include <map>
 #include <string>
 #include <utility>
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/faults/chaos_run.hpp"
-#include "scenarios/runner/faults/counts.hpp"
-#include "scenarios/runner/step_inputs.hpp"
+#include "scenarios/run/faults/chaos_run.hpp"
+#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/setup/step_inputs.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -19,7 +19,7 @@ struct IdleRules {
 };
 
 // A run is vacuous if a load got no answer, or if a check looked at nothing. If a fault step never
-// took effect, its row in sim/base/fault.hpp says whether the run is vacuous or gets a warning.
+// took effect, its row in sim/faults/kinds.hpp says whether the run is vacuous or gets a warning.
 //
 // A chaos clause that injected faults gets a warning if none of them met anything. One that
 // injected none makes the run vacuous if it was due many times, or could never be due.

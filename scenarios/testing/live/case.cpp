@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"

@@ -6,7 +6,7 @@
 #include <whitewater/detail/property_search.hpp>
 #include <whitewater/test.hpp>
 
-#include "scenarios/runner/loop/run_loop.hpp"
+#include "scenarios/run/run_loop.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/live/observations.hpp"
 #include "scenarios/testing/live/recording.hpp"

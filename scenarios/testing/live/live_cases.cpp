@@ -1,6 +1,6 @@
 // The cases of simulate(): the runs of a test's body.
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/live/start.hpp"
+#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 
 namespace whitewater::test::detail {

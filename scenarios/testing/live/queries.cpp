@@ -1,7 +1,7 @@
 // Answers a test's questions about the cluster, or skips the test if the adapter doesn't tell.
 #include <fmt/format.h>
 
-#include "scenarios/runner/cluster_settings.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/testing/live/case.hpp"
 #include "scenarios/testing/live/conversions.hpp"
 

@@ -1,10 +1,10 @@
 // Compares a failed run with a cause (what the runs of one bug share), and saves a cause as JSON.
-#include "scenarios/failure/cause/cause.hpp"
+#include "scenarios/triage/causes/cause.hpp"
 
 #include <algorithm>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 
 namespace whitewater::scenarios {
 

@@ -9,8 +9,8 @@
 #include <set>
 #include <string>
 
-#include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/failure/cause/rate.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/triage/causes/rate.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::scenarios {

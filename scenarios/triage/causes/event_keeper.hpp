@@ -2,8 +2,8 @@
 // costs far less than a whole trace.
 #pragma once
 
-#include "kv/trace_schema.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

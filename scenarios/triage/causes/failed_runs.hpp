@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::scenarios {
 

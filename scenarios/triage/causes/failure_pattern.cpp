@@ -1,11 +1,11 @@
 // Orders the findings of a run in time.
-#include "scenarios/failure/cause/failure_pattern.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
 
 #include <algorithm>
 #include <tuple>
 
-#include "raft/safety/known/follows.hpp"
-#include "scenarios/search/shrink/draft.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "scenarios/shrink/draft.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

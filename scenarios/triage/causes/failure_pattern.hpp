@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/failure/cause/ingredients.hpp"
+#include "scenarios/triage/causes/ingredients.hpp"
 
 namespace whitewater::scenarios {
 

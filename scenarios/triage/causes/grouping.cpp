@@ -1,5 +1,5 @@
 // Splits runs with the same earliest finding by the features that their shrunk examples need.
-#include "scenarios/failure/cause/grouping.hpp"
+#include "scenarios/triage/causes/grouping.hpp"
 
 #include <algorithm>
 #include <map>

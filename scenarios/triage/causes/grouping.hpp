@@ -53,8 +53,8 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/failure/cause/cause.hpp"
-#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/triage/causes/cause.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
 
 namespace whitewater::scenarios {
 

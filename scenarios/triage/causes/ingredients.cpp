@@ -1,13 +1,13 @@
 // Lists the ingredients of failures (features, options, and circumstances), and finds a setup's.
-#include "scenarios/failure/cause/ingredients.hpp"
+#include "scenarios/triage/causes/ingredients.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::scenarios {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "raft/guest/adapter.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,11 +3,11 @@
 #include <map>
 #include <utility>
 
-#include "kv/observe/membership.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "scenarios/failure/cause/ingredients.hpp"
-#include "sim/fault.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "scenarios/triage/causes/ingredients.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Compares two rates with Fisher's exact test.
-#include "scenarios/failure/cause/rate.hpp"
+#include "scenarios/triage/causes/rate.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,11 +1,11 @@
 // Repeats a failed run, each time with one more finding ignored as known, until none is left.
-#include "scenarios/failure/cause/separation.hpp"
+#include "scenarios/triage/causes/separation.hpp"
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
-#include "raft/safety/known/follows.hpp"
-#include "scenarios/runner/judge/judge.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/follows.hpp"
+#include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::scenarios {
 

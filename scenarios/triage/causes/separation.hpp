@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
 
 namespace whitewater::scenarios {
 

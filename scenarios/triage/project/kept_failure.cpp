@@ -1,20 +1,20 @@
 // Reads the folders of kept failures.
-#include "scenarios/failure/project/kept_failure.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/cause/separation.hpp"
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/project/known_bug.hpp"
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/triage/causes/separation.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/overrides.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/subcase.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/cause.hpp"
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/causes/cause.hpp"
+#include "scenarios/triage/project/project.hpp"
 
 namespace whitewater::scenarios {
 

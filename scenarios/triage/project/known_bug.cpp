@@ -1,5 +1,5 @@
 // Reads and writes the lines that describe a known bug, and refuses each word that it doesn't know.
-#include "scenarios/failure/project/known_bug.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
 
 #include <fmt/ranges.h>
 

@@ -13,8 +13,8 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/failure/cause/cause.hpp"
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/causes/cause.hpp"
+#include "scenarios/triage/project/project.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Finds and opens the files of a project.
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/project/project.hpp"
 
 #include <cerrno>
 #include <cstring>

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::scenarios {

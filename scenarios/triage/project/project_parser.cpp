@@ -11,8 +11,8 @@
 
 #include <algorithm>
 
-#include "raft/safety/names.hpp"
-#include "scenarios/failure/project/project.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "scenarios/triage/project/project.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "sim/base/lines.hpp"
 

@@ -1,13 +1,13 @@
 // Reruns the scenarios of a kept failure, and also notes any other failure that they show.
-#include "scenarios/failure/project/retry.hpp"
+#include "scenarios/triage/project/retry.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "scenarios/failure/cause/separation.hpp"
-#include "scenarios/failure/saved_defaults.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/triage/causes/separation.hpp"
+#include "scenarios/report/saved/saved_defaults.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Decides which changes a sync makes durable.
-#include "sim/disk/files/file_record.hpp"
+#include "sim/disk/file_system/file_record.hpp"
 
 #include <algorithm>
 #include <limits>

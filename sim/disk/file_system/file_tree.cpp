@@ -1,5 +1,5 @@
 // Applies file calls to the files and folders in memory.
-#include "sim/disk/files/file_tree.hpp"
+#include "sim/disk/file_system/file_tree.hpp"
 
 #include <algorithm>
 #include <limits>

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/disk/file_change.hpp"
+#include "sim/base/file_change.hpp"
 
 namespace whitewater::sim {
 

@@ -55,7 +55,7 @@
 #include <utility>
 
 #include "sim/base/check.hpp"
-#include "sim/disk/files/file_record.hpp"
+#include "sim/disk/file_system/file_record.hpp"
 
 namespace whitewater::sim {
 

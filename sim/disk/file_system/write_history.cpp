@@ -1,5 +1,5 @@
 // Decides which bytes of a store's files may rot.
-#include "sim/disk/files/write_history.hpp"
+#include "sim/disk/file_system/write_history.hpp"
 
 #include <algorithm>
 #include <limits>

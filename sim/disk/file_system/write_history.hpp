@@ -9,9 +9,9 @@
 #include <optional>
 #include <vector>
 
-#include "sim/base/fault.hpp"
-#include "sim/details.hpp"
-#include "sim/disk/files/file_tree.hpp"
+#include "sim/faults/kinds.hpp"
+#include "sim/trace/details.hpp"
+#include "sim/disk/file_system/file_tree.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // Calls libdeflate, which writes the same format as zlib several times as fast.
-#include "sim/trace/deflate.hpp"
+#include "sim/trace/deflate/deflate.hpp"
 
 #include <libdeflate.h>
 

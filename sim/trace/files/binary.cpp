@@ -1,12 +1,12 @@
 // Writes a binary trace, either at once from memory or while the run goes on.
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 #include <utility>
 
 #include "sim/base/check.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/packer.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/packer.hpp"
 
 namespace whitewater::sim {
 

@@ -8,9 +8,9 @@
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
-#include "sim/trace.hpp"
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/chunk_encoder.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/files/chunk_encoder.hpp"
 
 namespace whitewater::sim {
 

@@ -19,7 +19,7 @@
 #include <string_view>
 
 #include "sim/base/bytes.hpp"
-#include "sim/trace/chunk.hpp"
+#include "sim/trace/files/chunk.hpp"
 
 namespace whitewater::sim {
 

@@ -1,12 +1,12 @@
 // Reads a binary trace and finds all damage.
 #include <algorithm>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/binary_layout.hpp"
-#include "sim/trace/deflate.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/parts.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/binary_layout.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/parts.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {

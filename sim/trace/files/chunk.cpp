@@ -1,9 +1,9 @@
 // Writes a chunk from memory, and holds what the encoder and decoder share.
-#include "sim/trace/chunk.hpp"
+#include "sim/trace/files/chunk.hpp"
 
 #include <map>
 
-#include "sim/trace/chunk_encoder.hpp"
+#include "sim/trace/files/chunk_encoder.hpp"
 
 namespace whitewater::sim {
 

@@ -98,7 +98,7 @@
 #include <vector>
 
 #include "sim/base/bytes.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

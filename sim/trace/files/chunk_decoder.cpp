@@ -1,11 +1,11 @@
 // Reads a chunk of a binary trace, even if it is damaged.
 #include <fmt/format.h>
 
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/chunk_predictions.hpp"
-#include "sim/trace/columns.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/numbers.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/files/chunk_predictions.hpp"
+#include "sim/trace/files/columns.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/numbers.hpp"
 
 namespace whitewater::sim {
 

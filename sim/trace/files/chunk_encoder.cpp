@@ -1,5 +1,5 @@
 // Stores only the parts of an event that differ from the prediction, and a mask that names them.
-#include "sim/trace/chunk_encoder.hpp"
+#include "sim/trace/files/chunk_encoder.hpp"
 
 #include <utility>
 

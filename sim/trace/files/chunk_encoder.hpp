@@ -6,10 +6,10 @@
 #include <string_view>
 
 #include "sim/base/shared_texts.hpp"
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/chunk_predictions.hpp"
-#include "sim/trace/columns.hpp"
-#include "sim/trace/numbers.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/files/chunk_predictions.hpp"
+#include "sim/trace/files/columns.hpp"
+#include "sim/trace/files/numbers.hpp"
 
 namespace whitewater::sim {
 

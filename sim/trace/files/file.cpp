@@ -1,10 +1,10 @@
 // Chooses the reader for a trace file.
-#include "sim/trace/file.hpp"
+#include "sim/trace/files/file.hpp"
 
 #include <algorithm>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/json.hpp"
 
 namespace whitewater::sim {
 

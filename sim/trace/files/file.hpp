@@ -5,7 +5,7 @@
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -30,12 +30,12 @@
 //   fields   the names of the fields of facts
 //   details  a list of [key, name, type]. The type is number, flag, node, nodes, groups (of nodes),
 //            or word, followed by the name of its list
-#include "sim/trace/header.hpp"
+#include "sim/trace/files/header.hpp"
 
 #include <algorithm>
 
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 

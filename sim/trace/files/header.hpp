@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -7,14 +7,14 @@
 // - Addresses are n1 to n63 (the numbers 1 to 63), c1 to c63 (65 to 127), and nobody (0).
 // - The schema lists kinds in increasing order. Those below 64 belong to the simulator, and the
 //   others to the program that runs on it.
-#include "sim/trace/invariants.hpp"
+#include "sim/trace/files/invariants.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "sim/trace/names.hpp"
-#include "sim/trace/parts.hpp"
+#include "sim/trace/files/parts.hpp"
 
 namespace whitewater::sim {
 

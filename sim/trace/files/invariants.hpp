@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
 // The bytes of a journal: a header, then entries that consist of a tag and varints.
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 
 #include <fmt/format.h>
 

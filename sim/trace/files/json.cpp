@@ -3,14 +3,14 @@
 // A name in the schema is used only if it is UTF-8, doesn't start with a digit or a sign, and
 // doesn't occur earlier in its list. Otherwise the number is written. If the name of `a`, `b`, or
 // the label would collide with another key, the key is `a`, `b`, or `label`.
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/json.hpp"
 
 #include <algorithm>
 
 #include "sim/base/check.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 
 namespace whitewater::sim {

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "sim/trace/header.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/json.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json.hpp"
+#include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 

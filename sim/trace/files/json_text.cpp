@@ -1,5 +1,5 @@
 // Writes numbers and strings by hand, which is faster than nlohmann::json, but reads with it.
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/files/json_text.hpp"
 
 #include <fmt/format.h>
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/base/hash.hpp"
-#include "sim/trace/columns.hpp"
+#include "sim/trace/files/columns.hpp"
 
 namespace whitewater::sim {
 

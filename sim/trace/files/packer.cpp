@@ -1,7 +1,7 @@
 // Compresses chunks, and adds the header and the directory.
-#include "sim/trace/packer.hpp"
+#include "sim/trace/files/packer.hpp"
 
-#include "sim/trace/deflate.hpp"
+#include "sim/trace/deflate/deflate.hpp"
 
 namespace whitewater::sim {
 

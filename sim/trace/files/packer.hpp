@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "sim/trace/binary_layout.hpp"
-#include "sim/trace/header.hpp"
+#include "sim/trace/files/binary_layout.hpp"
+#include "sim/trace/files/header.hpp"
 
 namespace whitewater::sim {
 

@@ -8,7 +8,7 @@
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
-#include "sim/trace/header.hpp"
+#include "sim/trace/files/header.hpp"
 
 namespace whitewater::sim {
 

@@ -14,7 +14,7 @@ namespace whitewater::sim {
 
 namespace {
 
-// The numbers of these kinds of events, copied from kv/trace_schema.hpp.
+// The numbers of these kinds of events, copied from kv/store/trace_schema.hpp.
 constexpr Kind result_kind{81};
 constexpr Kind violation_kind{85};
 

@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 
-// The number of a step's event in kv/trace_schema.hpp
+// The number of a step's event in kv/store/trace_schema.hpp
 inline constexpr Kind step_event{83};
 
 // Returns the index of the word in the list, or nullopt.

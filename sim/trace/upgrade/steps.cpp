@@ -11,7 +11,7 @@ namespace {
 
 using WordViews = std::vector<std::string_view>;
 
-// The numbers and words that these events have in a trace, copied from kv/trace_schema.hpp.
+// The numbers and words that these events have in a trace, copied from kv/store/trace_schema.hpp.
 constexpr Kind requested_event{97};
 constexpr DetailKey duration_key{35};
 constexpr DetailKey for_load_key{36};

@@ -10,7 +10,7 @@ namespace whitewater::sim {
 
 namespace {
 
-// The numbers of these kinds of events, copied from kv/trace_schema.hpp.
+// The numbers of these kinds of events, copied from kv/store/trace_schema.hpp.
 constexpr Kind configured_kind{91};
 constexpr Kind members_kind{96};
 constexpr DetailKey voters_key{32};

@@ -6,7 +6,7 @@
 
 #include <string_view>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

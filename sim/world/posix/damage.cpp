@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "sim/base/printable.hpp"
-#include "sim/disk/files/file_record.hpp"
-#include "sim/world_state.hpp"
+#include "sim/disk/file_system/file_record.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

@@ -1,8 +1,8 @@
 // Connects the files of a Raft's own storage code to the simulation's time, faults, and trace.
 #include <algorithm>
 
-#include "sim/disk/files/file_record.hpp"
-#include "sim/world_state.hpp"
+#include "sim/disk/file_system/file_record.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

@@ -5,7 +5,7 @@
 // the faults with the write's own label, so it can't pass a hold.
 #include <algorithm>
 
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

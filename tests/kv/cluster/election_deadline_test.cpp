@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
 
 namespace whitewater::kv::election_deadline_test {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::linearizability {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "kv/linearizability/blocks/blocks.hpp"
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Tests how histories are recorded, and that misuse is detected.
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 #include <gtest/gtest.h>
 

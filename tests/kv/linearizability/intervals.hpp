@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {
 

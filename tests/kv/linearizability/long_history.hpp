@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/ratio.hpp"
 
 namespace whitewater::linearizability {

@@ -1,6 +1,6 @@
 // Tests that values are compared by text, however they were assembled and whatever their hashes
 // are.
-#include "kv/linearizability/values.hpp"
+#include "kv/linearizability/history/values.hpp"
 
 #include <gtest/gtest.h>
 

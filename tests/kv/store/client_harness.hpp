@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "kv/client.hpp"
-#include "tests/kv/process_harness.hpp"
+#include "kv/store/client.hpp"
+#include "tests/kv/store/process_harness.hpp"
 
 namespace whitewater::kv {
 

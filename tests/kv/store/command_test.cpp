@@ -1,5 +1,5 @@
 // How commands and replies are encoded, and that invalid bytes are rejected.
-#include "kv/command.hpp"
+#include "kv/store/command.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,5 +1,5 @@
 // How transactions are drawn, and what the model does with them.
-#include "tests/kv/plain_keyspace.hpp"
+#include "tests/kv/store/plain_keyspace.hpp"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "sim/base/prng.hpp"
 
 namespace whitewater::kv {

@@ -1,5 +1,5 @@
 // The fake processes, and how the harness runs its world.
-#include "tests/kv/process_harness.hpp"
+#include "tests/kv/store/process_harness.hpp"
 
 #include <utility>
 

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/command.hpp"
-#include "raft/consensus.hpp"
-#include "sim/world.hpp"
+#include "kv/store/command.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::kv {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "kv/replica.hpp"
-#include "tests/kv/process_harness.hpp"
+#include "kv/store/replica.hpp"
+#include "tests/kv/store/process_harness.hpp"
 
 namespace whitewater::kv {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/store.hpp"
+#include "kv/store/store.hpp"
 
 namespace whitewater::kv::store_laws_test {
 namespace {

@@ -7,7 +7,7 @@
 #include <ostream>
 #include <string>
 
-#include "kv/store.hpp"
+#include "kv/store/store.hpp"
 
 namespace whitewater::kv::store_model_test {
 namespace {

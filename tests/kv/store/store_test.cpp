@@ -1,5 +1,5 @@
 // The store's operations, its sessions, and the hash of its state.
-#include "kv/store.hpp"
+#include "kv/store/store.hpp"
 
 #include <gtest/gtest.h>
 

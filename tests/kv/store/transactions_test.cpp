@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "kv/transactions/requests.hpp"
+#include "kv/store/transaction_requests.hpp"
 #include "sim/chaos/injector.hpp"
 #include "tests/kv/cluster/run_cluster.hpp"
-#include "tests/kv/plain_keyspace.hpp"
+#include "tests/kv/store/plain_keyspace.hpp"
 
 namespace whitewater::kv::transactions_test {
 namespace {

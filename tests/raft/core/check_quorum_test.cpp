@@ -1,7 +1,7 @@
 // CheckQuorum: a working leader stays, and an isolated one steps down (§4.2.3, §6.2).
 #include <gtest/gtest.h>
 
-#include "tests/raft/elections.hpp"
+#include "tests/raft/core/elections.hpp"
 
 namespace whitewater::raft::check_quorum_test {
 namespace {

@@ -1,7 +1,7 @@
 // Whole clusters without a simulator.
 #include <gtest/gtest.h>
 
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::cluster_test {
 namespace {

@@ -1,5 +1,5 @@
 // Writes in progress, and what counts when they complete.
-#include "raft/durability.hpp"
+#include "raft/core/durability.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

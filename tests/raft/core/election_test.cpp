@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/codec.hpp"
-#include "tests/raft/elections.hpp"
+#include "raft/server/codec.hpp"
+#include "tests/raft/core/elections.hpp"
 
 namespace whitewater::raft::election_test {
 namespace {

@@ -1,7 +1,7 @@
 // Settings and messages that several election tests use.
 #pragma once
 
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/log.hpp"
+#include "raft/core/log.hpp"
 
 namespace whitewater::raft::log_model_test {
 namespace {

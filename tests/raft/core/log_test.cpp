@@ -1,5 +1,5 @@
 // The log in memory: entry IDs, prefix hashes, truncation, and searches by term.
-#include "raft/log.hpp"
+#include "raft/core/log.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // PreVote (§9.6).
 #include <gtest/gtest.h>
 
-#include "tests/raft/elections.hpp"
+#include "tests/raft/core/elections.hpp"
 
 namespace whitewater::raft::pre_vote_test {
 namespace {

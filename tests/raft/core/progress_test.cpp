@@ -1,5 +1,5 @@
 // A leader's knowledge of a follower: match never decreases, and lost messages never block it.
-#include "raft/progress.hpp"
+#include "raft/core/progress.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -1,13 +1,13 @@
 // Actions on servers, and the transcript.
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "sim/base/check.hpp"
-#include "tests/raft/text.hpp"
+#include "tests/raft/core/text.hpp"
 
 namespace whitewater::raft {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "raft/server.hpp"
+#include "raft/server/server.hpp"
 
 namespace whitewater::raft {
 

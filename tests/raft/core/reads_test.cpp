@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/check_failure.hpp"
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::reads_test {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "raft/codec.hpp"
-#include "tests/raft/raft_harness.hpp"
+#include "raft/server/codec.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::replication_test {
 namespace {

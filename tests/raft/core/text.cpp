@@ -1,5 +1,5 @@
 // Messages and observations as text, for transcripts.
-#include "tests/raft/text.hpp"
+#include "tests/raft/core/text.hpp"
 
 #include <fmt/format.h>
 

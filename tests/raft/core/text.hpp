@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "raft/message.hpp"
-#include "raft/observation.hpp"
+#include "raft/core/message.hpp"
+#include "raft/interface/observation.hpp"
 
 namespace whitewater::raft {
 

@@ -1,7 +1,7 @@
 // Transcripts of Raft's decisions, compared with files.
 #include <gtest/gtest.h>
 
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 #include "tests/support/transcript.hpp"
 
 namespace whitewater::raft::transcripts_test {

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "raft/guest/guest.hpp"
+#include "raft/guest/harness/guest.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
 namespace whitewater::raft::guest {

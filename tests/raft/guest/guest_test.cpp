@@ -1,5 +1,5 @@
 // Tests how a Guest treats the actions of its adapter, step by step.
-#include "raft/guest/guest.hpp"
+#include "raft/guest/harness/guest.hpp"
 
 #include <gtest/gtest.h>
 

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/observe/offline.hpp"
-#include "raft/guest/guest.hpp"
-#include "scenarios/runner/run.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "raft/guest/harness/guest.hpp"
+#include "scenarios/run/run.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
 namespace whitewater::scenarios::kept_state_test {

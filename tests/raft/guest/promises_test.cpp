@@ -1,9 +1,9 @@
 // Tests which contents of a store keep its promises.
-#include "raft/guest/files/promises.hpp"
+#include "raft/guest/own_files/promises.hpp"
 
 #include <gtest/gtest.h>
 
-#include "raft/guest/save_record.hpp"
+#include "raft/guest/bookkeeping/save_record.hpp"
 
 namespace whitewater::raft::guest {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "raft/guest/guest.hpp"
-#include "scenarios/runner/run.hpp"
+#include "raft/guest/harness/guest.hpp"
+#include "scenarios/run/run.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
 namespace whitewater::scenarios::restart_test {

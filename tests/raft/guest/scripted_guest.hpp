@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "raft/guest/guest.hpp"
+#include "raft/guest/harness/guest.hpp"
 #include "tests/raft/guest/scripted_adapter.hpp"
 
 namespace whitewater::raft::guest {

@@ -1,5 +1,5 @@
 // Majorities: how many voters they need, who counts, and what they have reached.
-#include "raft/configuration.hpp"
+#include "raft/interface/configuration.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/types.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::configuration_test {

@@ -4,9 +4,9 @@
 #include <set>
 #include <string>
 
-#include "raft/consensus.hpp"
-#include "raft/observation.hpp"
-#include "raft/types.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/interface/observation.hpp"
+#include "raft/interface/types.hpp"
 
 namespace whitewater::raft::names_test {
 namespace {

@@ -1,5 +1,5 @@
 // Messages as bytes: everything that was encoded can be decoded, and nothing else.
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/log.hpp"
+#include "raft/core/log.hpp"
 #include "sim/base/hash.hpp"
-#include "tests/raft/text.hpp"
+#include "tests/raft/core/text.hpp"
 
 namespace whitewater::raft::codec_test {
 namespace {

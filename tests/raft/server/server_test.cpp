@@ -1,11 +1,11 @@
 // The server as its caller sees it: bytes, files, and tokens.
-#include "raft/server.hpp"
+#include "raft/server/server.hpp"
 
 #include <gtest/gtest.h>
 
-#include "raft/codec.hpp"
+#include "raft/server/codec.hpp"
 #include "sim/base/check.hpp"
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::server_test {
 namespace {

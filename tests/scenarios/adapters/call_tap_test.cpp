@@ -1,5 +1,5 @@
 // A recorded run must treat a test's own Consensus as an unrecorded run does.
-#include "scenarios/failure/call_tap.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

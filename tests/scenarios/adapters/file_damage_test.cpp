@@ -1,9 +1,9 @@
 // Tests whole runs in which a guest's own files are damaged, or fail one by one.
 #include <gtest/gtest.h>
 
-#include "raft/guest/files/promises.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
-#include "sim/fault.hpp"
+#include "raft/guest/own_files/promises.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "sim/faults/fault.hpp"
 #include "tests/scenarios/adapters/toy_store.hpp"
 
 namespace whitewater::scenarios::file_damage_test {

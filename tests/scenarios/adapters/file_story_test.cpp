@@ -1,12 +1,12 @@
 // Tests what explanations and events say about a guest's own files.
-#include "kv/explanation/files/file_story.hpp"
+#include "scenarios/explain/file_story.hpp"
 
 #include <gtest/gtest.h>
 
-#include "kv/explanation/files/file_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/disk/files/file_record.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/disk/file_system/file_record.hpp"
 
 namespace whitewater::scenarios {
 namespace {

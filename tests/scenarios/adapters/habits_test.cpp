@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::habits_test {
 namespace {

@@ -1,5 +1,5 @@
 // The titles by which version 0.4 declared a solution of MIT's lab.
-#include "scenarios/failure/report/saved_lab_title.hpp"
+#include "scenarios/report/saved/saved_lab_title.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // Tests whole runs of guests that answer their clients themselves.
 #include <gtest/gtest.h>
 
-#include "kv/observe/offline.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/toy_server.hpp"
 
 namespace whitewater::scenarios {

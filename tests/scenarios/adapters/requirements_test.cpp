@@ -4,9 +4,9 @@
 #include <filesystem>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::requirements_test {
 namespace {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::streams_test {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,9 +1,9 @@
 // Each budget holds for our Raft, and is exceeded by one that does less than its settings promise.
-#include "scenarios/search/budgets/cost_meter.hpp"
+#include "scenarios/advice/waste/cost_meter.hpp"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios::cost_meter_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/search/budgets/run_meter.hpp"
+#include "scenarios/advice/run_meter.hpp"
 
 namespace whitewater::scenarios::designs_test {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <variant>
 
-#include "scenarios/search/budgets/run_meter.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
-#include "tests/scenarios/judge/altered_raft.hpp"
+#include "scenarios/advice/run_meter.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tests/scenarios/verdict/altered_raft.hpp"
 
 namespace whitewater::scenarios::duties_test {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/bugs/planted.hpp"
-#include "tests/raft/raft_harness.hpp"
+#include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::elections_test {
 namespace {

@@ -7,9 +7,9 @@
 #include <utility>
 #include <vector>
 
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::correct_raft_test {
 namespace {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/names.hpp"
-#include "tests/scenarios/play.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::harms_test {
 namespace {

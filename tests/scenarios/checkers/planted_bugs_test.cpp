@@ -6,9 +6,9 @@
 #include <sstream>
 #include <string>
 
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::planted_bugs_test {

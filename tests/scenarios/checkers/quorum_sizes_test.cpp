@@ -1,10 +1,10 @@
 // Tests that declared sizes of quorums reach the checkers, the membership, and the trace.
 #include <gtest/gtest.h>
 
-#include "kv/observe/membership.hpp"
-#include "kv/observe/offline.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::quorum_sizes_test {
 namespace {

@@ -1,7 +1,7 @@
 // Copies of the claims of circumstances.hpp with one field changed each.
 #pragma once
 
-#include "tests/kv/changed_claims.hpp"
+#include "tests/scenarios/explain/changed_claims.hpp"
 
 namespace whitewater::kv {
 

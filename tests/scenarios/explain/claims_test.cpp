@@ -1,5 +1,5 @@
 // Explanations of the recorded runs: their text, and that wrong claims are refuted.
-#include "kv/explanation/explanation.hpp"
+#include "scenarios/explain/explanation.hpp"
 
 #include <gtest/gtest.h>
 
@@ -8,13 +8,13 @@
 
 #include <set>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/claims/phrases.hpp"
-#include "kv/explanation/claims/words.hpp"
-#include "kv/observe/offline.hpp"
-#include "sim/trace/file.hpp"
-#include "tests/kv/changed_circumstances.hpp"
-#include "tests/kv/changed_claims.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/claims/words.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tests/scenarios/explain/changed_circumstances.hpp"
+#include "tests/scenarios/explain/changed_claims.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
 
@@ -23,10 +23,10 @@ namespace {
 
 using sim::Trace;
 
-// Returns a trace of tests/tools/replay/runs. `whitewater show --brief` prints what happens in it.
+// Returns a trace of tests/tools/page/runs. `whitewater show --brief` prints what happens in it.
 Trace recorded(const std::string& name) {
     const std::string file =
-        testing::project_file(fmt::format("tests/tools/replay/runs/{}.trace", name));
+        testing::project_file(fmt::format("tests/tools/page/runs/{}.trace", name));
     const std::string text = testing::read_file(file);
     const auto* bytes = reinterpret_cast<const std::uint8_t*>(text.data());
     Result<Trace> trace = sim::read_trace(ByteView(bytes, text.size()), file);

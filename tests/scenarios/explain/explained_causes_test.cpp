@@ -3,14 +3,14 @@
 
 #include <set>
 
-#include "kv/explanation/builder/decisions/decisions.hpp"
-#include "kv/explanation/builder/parts.hpp"
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/checker/statements.hpp"
-#include "kv/explanation/guest_log.hpp"
-#include "tests/kv/changed_circumstances.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/verify/statements.hpp"
+#include "scenarios/explain/guest_log.hpp"
+#include "tests/scenarios/explain/changed_circumstances.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::explained_causes_test {
 namespace {

@@ -1,14 +1,14 @@
 // A failure begins with its loss, one sentence about its cause, and a few events.
 #include <gtest/gtest.h>
 
-#include "kv/explanation/gist.hpp"
-#include "kv/explanation/guest_log.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/loss.hpp"
-#include "scenarios/runner/judge/trace_judgement.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/explain/gist.hpp"
+#include "scenarios/explain/guest_log.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/loss.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::explained_gist_test {
 namespace {

@@ -4,16 +4,16 @@
 #include <filesystem>
 #include <fstream>
 
-#include "kv/explanation/claims/requests.hpp"
-#include "kv/observe/offline.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "scenarios/failure/report/saved_explanation.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
-#include "sim/trace/binary.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/explain/claims/requests.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/report/saved_explanation.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/subcase.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::explained_inputs_test {
 namespace {

@@ -1,11 +1,11 @@
 // A report says what became of each change of members, and which one a failing server had last.
 #include <gtest/gtest.h>
 
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::explained_members_test {
 namespace {

@@ -1,8 +1,8 @@
 // Explanations name the rule of Raft that mattered: those for members, and that for sessions.
 #include <gtest/gtest.h>
 
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::explained_rules_test {
 namespace {

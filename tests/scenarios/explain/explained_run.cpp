@@ -1,12 +1,12 @@
 // How the runs are made.
-#include "tests/scenarios/explained_run.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
 
 #include <filesystem>
 #include <map>
 #include <set>
 
-#include "kv/observe/offline.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {

@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
-#include "kv/explanation/explanation.hpp"
-#include "scenarios/runner/run.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

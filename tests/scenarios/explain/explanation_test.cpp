@@ -6,12 +6,12 @@
 #include <regex>
 #include <vector>
 
-#include "kv/explanation/checker/claim_checker.hpp"
-#include "kv/explanation/claims/words.hpp"
-#include "kv/trace_schema.hpp"
-#include "tests/kv/changed_claims.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/claims/words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/scenarios/explain/changed_claims.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/transcript.hpp"
 
 namespace whitewater::scenarios::explanation_test {

@@ -1,5 +1,5 @@
 // Every failed step says what it saw and which faults were in force.
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::failure_words_test {
 namespace {

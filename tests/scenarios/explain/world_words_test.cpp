@@ -1,12 +1,12 @@
 // Whole runs with time limits, answers of replies, rates, and servers that forget their disks.
 #include <fmt/format.h>
 
-#include "kv/observe/offline.hpp"
+#include "kv/cluster/observers/offline.hpp"
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/observers/forgetful_starts.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::world_words_test {
 namespace {

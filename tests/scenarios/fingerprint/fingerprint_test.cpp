@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/run.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::fingerprint_test {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <string>
 
-#include "scenarios/failure/harm/past.hpp"
-#include "scenarios/failure/harm/search.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/harm/past.hpp"
+#include "scenarios/harm/search.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::harm_test {
 namespace {

@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/overrides.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/overrides.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::library_test {

@@ -2,9 +2,9 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "kv/observe/offline.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::administration_test {
 namespace {

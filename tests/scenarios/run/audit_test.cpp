@@ -1,8 +1,8 @@
 // The audit changes no run, and it notices mistakes that do no harm.
 #include <gtest/gtest.h>
 
-#include "raft/audit/audited_server.hpp"
-#include "scenarios/runner/run.hpp"
+#include "raft/invariants/audit/audited_server.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios::audit_test {
 namespace {

@@ -3,12 +3,12 @@
 
 #include <filesystem>
 
-#include "kv/observe/offline.hpp"
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/report.hpp"
-#include "tests/scenarios/explained_run.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tests/scenarios/explain/explained_run.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::damage_test {

@@ -3,8 +3,8 @@
 
 #include <atomic>
 
-#include "raft/server.hpp"
-#include "tests/scenarios/play.hpp"
+#include "raft/server/server.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::determinism_test {
 namespace {

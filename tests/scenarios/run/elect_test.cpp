@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "kv/trace_schema.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::elect_test {
 namespace {

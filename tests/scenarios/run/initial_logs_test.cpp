@@ -4,8 +4,8 @@
 
 #include <string_view>
 
-#include "kv/observe/offline.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::initial_logs_test {
 namespace {

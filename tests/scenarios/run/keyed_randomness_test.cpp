@@ -13,8 +13,8 @@
 #include <tuple>
 #include <vector>
 
-#include "kv/trace_schema.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::keyed_randomness_test {
 namespace {

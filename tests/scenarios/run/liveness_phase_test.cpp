@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::liveness_phase_test {
 namespace {

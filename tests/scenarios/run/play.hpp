@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/overrides.hpp"
-#include "scenarios/runner/run.hpp"
+#include "scenarios/run/setup/overrides.hpp"
+#include "scenarios/run/run.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {

@@ -2,9 +2,9 @@
 // them.
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/draft.hpp"
-#include "scenarios/search/shrink/plain_steps.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/shrink/draft.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::qualities_test {
 namespace {

@@ -1,7 +1,7 @@
 // Ctrl-C while a scenario runs twice.
 #include <gtest/gtest.h>
 
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::run_twice_test {
 namespace {

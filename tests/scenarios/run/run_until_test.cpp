@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::run_until_test {
 namespace {

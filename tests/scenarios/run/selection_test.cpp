@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "kv/trace_schema.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::selection_test {
 namespace {

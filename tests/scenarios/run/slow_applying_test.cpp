@@ -1,5 +1,5 @@
 // Whole runs of our Raft with a slow state machine.
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::slow_applying_test {
 namespace {

@@ -1,6 +1,6 @@
 // Tests of snapshots that scenarios can't express: disk space, traces, and failing steps.
-#include "kv/observe/offline.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::snapshots_test {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/report.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::step_runner_test {
 namespace {

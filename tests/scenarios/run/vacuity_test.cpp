@@ -1,7 +1,7 @@
 // Loads and checks that had nothing to work with: the run is vacuous and says why.
 #include <gtest/gtest.h>
 
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::vacuity_test {
 namespace {

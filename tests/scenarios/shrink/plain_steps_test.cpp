@@ -1,12 +1,12 @@
 // A random run, written as plain steps, happens again.
-#include "scenarios/search/shrink/plain_steps.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::plain_steps_test {

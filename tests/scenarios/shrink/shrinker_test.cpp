@@ -1,14 +1,14 @@
 // Shrunk scenarios are short, fail in the same way as the original, and are always the same.
-#include "scenarios/search/shrink/shrinker.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/shrink/shrunk_text.hpp"
-#include "scenarios/search/shrink/simpler.hpp"
-#include "scenarios/search/swarm/chains/chain.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
+#include "scenarios/shrink/simpler.hpp"
+#include "scenarios/swarm/chain.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/support/project_file.hpp"
 

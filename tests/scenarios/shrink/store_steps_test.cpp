@@ -1,9 +1,9 @@
 // Tests how the shrinker treats the steps that matter to a guest's own store.
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/shrink/plain_steps.hpp"
-#include "scenarios/search/shrink/simpler.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
+#include "scenarios/shrink/simpler.hpp"
 #include "tests/scenarios/adapters/toy_store.hpp"
 
 namespace whitewater::scenarios::store_steps_test {

@@ -7,13 +7,13 @@
 #include <set>
 #include <tuple>
 
-#include "kv/explanation/explanation.hpp"
-#include "kv/observe/offline.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 #include "sim/base/hash.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/scale.hpp"
 
 namespace whitewater::scenarios::stories_test {

@@ -4,9 +4,9 @@
 #include <sstream>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/swarm/chains/chain.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/chain.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/scale.hpp"
 
 namespace whitewater::scenarios::chains_test {

@@ -1,8 +1,8 @@
 // Tests what the swarm draws for a guest with its own files.
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios::own_files_test {
 namespace {

@@ -1,10 +1,10 @@
 // Random scenarios find no bug in a correct Raft, and find planted bugs quickly.
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 #include "tests/support/scale.hpp"
 
 namespace whitewater::scenarios::random_scenario_test {

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::service_test {
 namespace {

@@ -1,9 +1,9 @@
 // Tests the short games and the lost last write, which the swarm draws for guests.
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios::short_games_test {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <numeric>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/swarm/opponent/opponent.hpp"
-#include "scenarios/search/swarm/shares.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/shares.hpp"
 
 namespace whitewater::scenarios::single_faults_test {
 namespace {

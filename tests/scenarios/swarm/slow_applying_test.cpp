@@ -1,8 +1,8 @@
 // Tests the slow state machines that the swarm draws.
 #include <gtest/gtest.h>
 
-#include "scenarios/search/shrink/local_executor.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/shrink/local_executor.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios::slow_applying_test {
 namespace {

@@ -4,11 +4,11 @@
 
 #include <deque>
 
-#include "scenarios/failure/cause/event_keeper.hpp"
-#include "scenarios/failure/cause/grouping.hpp"
-#include "scenarios/failure/cause/separation.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/triage/causes/event_keeper.hpp"
+#include "scenarios/triage/causes/grouping.hpp"
+#include "scenarios/triage/causes/separation.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::cause_test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <cstdlib>
 
-#include "scenarios/failure/report/saved_explanation.hpp"
+#include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
 #include "scenarios/testing/shrink_progress.hpp"
 #include "tests/scenarios/testing/reports.hpp"

@@ -4,7 +4,7 @@
 
 #include "scenarios/testing/googletest.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
-#include "sim/trace/file.hpp"
+#include "sim/trace/files/file.hpp"
 #include "tests/scenarios/testing/reports.hpp"
 #include "tests/support/project_file.hpp"
 

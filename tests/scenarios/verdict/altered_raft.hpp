@@ -5,8 +5,8 @@
 #include <memory>
 #include <utility>
 
-#include "raft/server.hpp"
-#include "scenarios/runner/run.hpp"
+#include "raft/server/server.hpp"
+#include "scenarios/run/run.hpp"
 
 namespace whitewater::scenarios {
 

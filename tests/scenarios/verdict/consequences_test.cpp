@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <string>
 
-#include "kv/observe/offline.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/report.hpp"
-#include "tests/scenarios/judge/altered_raft.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tests/scenarios/verdict/altered_raft.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::consequences_test {
 namespace {

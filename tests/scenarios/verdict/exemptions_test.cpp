@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/runner/report.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::exemptions_test {
 namespace {

@@ -1,11 +1,11 @@
 // The IDs of findings, what they involve, and their way into traces and back.
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 #include <nlohmann/json.hpp>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/report.hpp"
-#include "tests/scenarios/play.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::findings_test {
 namespace {
@@ -38,7 +38,7 @@ TEST(FindingId, OfAStepOrAConditionNeverChanges) {
               "vacuity_check.no_effect_22d55c5c");
     EXPECT_EQ(first_finding("crash n1\nnever n1 is leader for 1s\nwait 1s\n").id,
               "vacuity_check.no_input_2b718e92");
-    EXPECT_EQ(finding_of(CheckFailure("raft/log.cpp", 1, "", "a < b"), Verdict::safety).id,
+    EXPECT_EQ(finding_of(CheckFailure("raft/core/log.cpp", 1, "", "a < b"), Verdict::safety).id,
               "invariant.condition_2ca96434");
 }
 
@@ -53,9 +53,9 @@ TEST(FindingId, OfAFailedCheckDependsOnlyOnItsCondition) {
     const auto finding = [](const char* file, const char* sentence, const char* condition) {
         return finding_of(CheckFailure(file, 7, sentence, condition), Verdict::internal_error);
     };
-    const Finding moved = finding("kv/observe/offline.cpp", "too high", "a < b");
-    EXPECT_EQ(moved.id, finding("sim/world.cpp", "reworded", "a < b").id);
-    EXPECT_NE(moved.id, finding("kv/observe/offline.cpp", "too high", "a < c").id);
+    const Finding moved = finding("kv/cluster/observers/offline.cpp", "too high", "a < b");
+    EXPECT_EQ(moved.id, finding("sim/world/world.cpp", "reworded", "a < b").id);
+    EXPECT_NE(moved.id, finding("kv/cluster/observers/offline.cpp", "too high", "a < c").id);
     EXPECT_EQ(moved.signature, "check:kv/offline.cpp");
 }
 

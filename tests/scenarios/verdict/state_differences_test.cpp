@@ -1,9 +1,9 @@
 // A finding about two states says in what they differ.
-#include "scenarios/runner/observers/state_differences.hpp"
+#include "scenarios/run/observers/state_differences.hpp"
 
 #include <gtest/gtest.h>
 
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::state_differences_test {
 namespace {

@@ -1,13 +1,13 @@
 // Runs in which nothing was answered, or in which a feature never worked, are vacuous together.
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/verdict/substance.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 #include <variant>
 
-#include "tests/scenarios/judge/altered_raft.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/verdict/altered_raft.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::substance_test {
 namespace {

@@ -1,11 +1,11 @@
 // Many runs are counted by the IDs of their failures and exemptions, in any order.
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios::tally_test {
 namespace {

@@ -3,14 +3,14 @@
 
 #include <utility>
 
-#include "scenarios/runner/checks/liveness_phase.hpp"
-#include "scenarios/runner/checks/service_check.hpp"
-#include "scenarios/runner/cluster_settings.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/run/liveness/liveness_phase.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::verdicts_test {
 namespace {

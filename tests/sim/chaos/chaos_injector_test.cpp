@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::chaos_injector_test {
 

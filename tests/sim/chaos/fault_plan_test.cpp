@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 
-#include "sim/trace/invariants.hpp"
-#include "tests/sim/world_harness.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::fault_plan_test {
 

@@ -1,5 +1,5 @@
 // Tries every prefix of the writes and every version of each sector.
-#include "tests/sim/crash_model.hpp"
+#include "tests/sim/disk/crash_model.hpp"
 
 #include <algorithm>
 #include <set>

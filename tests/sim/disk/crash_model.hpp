@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/base/bytes.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::sim {
 

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/disk/disk.hpp"
-#include "tests/sim/crash_model.hpp"
+#include "tests/sim/disk/crash_model.hpp"
 
 namespace whitewater::sim::disk_crash_test {
 

@@ -3,7 +3,7 @@
 
 #include <bit>
 
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::disk_fault_test {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/disk/disk.hpp"
-#include "tests/sim/crash_model.hpp"
+#include "tests/sim/disk/crash_model.hpp"
 
 namespace whitewater::sim::disk_model_test {
 

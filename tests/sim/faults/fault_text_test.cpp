@@ -1,7 +1,7 @@
 // The text of faults is the scenario step that makes them.
 #include <gtest/gtest.h>
 
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::sim::fault_text_test {
 

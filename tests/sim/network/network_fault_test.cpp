@@ -1,7 +1,7 @@
 // Network faults affect exactly the links they name, for as long as they are active.
 #include <gtest/gtest.h>
 
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::network_fault_test {
 

@@ -1,13 +1,13 @@
 // Tests that binary traces are lossless and small.
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "sim/trace/chunk.hpp"
-#include "sim/trace/deflate.hpp"
-#include "sim/trace/json.hpp"
-#include "sim/trace/parts.hpp"
+#include "sim/trace/files/chunk.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/json.hpp"
+#include "sim/trace/files/parts.hpp"
 #include "tests/sim/trace/samples.hpp"
 
 namespace whitewater::sim::binary_test {

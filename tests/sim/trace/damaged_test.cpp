@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/binary_layout.hpp"
-#include "sim/trace/deflate.hpp"
-#include "sim/trace/file.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/json.hpp"
-#include "sim/trace/parts.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/binary_layout.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/file.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/json.hpp"
+#include "sim/trace/files/parts.hpp"
 #include "tests/sim/trace/samples.hpp"
 #include "tests/support/scale.hpp"
 

@@ -1,9 +1,9 @@
 // The findings in the header of a trace, and those that old traces get from their texts.
 #include <gtest/gtest.h>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/file.hpp"
+#include "sim/trace/files/json.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/sim/trace/samples.hpp"
 #include "tests/support/project_file.hpp"
@@ -93,7 +93,7 @@ TEST(OldFindings, NameTheWrongAnswer) {
 }
 
 TEST(OldFindings, HaveAnIdWithoutAPath) {
-    for (const auto& [name, id] : {std::pair{"invariant:raft/log.cpp", "invariant"},
+    for (const auto& [name, id] : {std::pair{"invariant:raft/core/log.cpp", "invariant"},
                                    {"audit:timer", "audit_timer"},
                                    {"impossible log", "impossible_log"}}) {
         Trace trace;

@@ -1,12 +1,12 @@
 // Tests that JSON Lines traces are lossless, and that damaged ones are refused with an error.
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/json.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
 #include <sstream>
 
-#include "sim/trace/invariants.hpp"
+#include "sim/trace/files/invariants.hpp"
 #include "tests/sim/trace/samples.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
@@ -27,7 +27,7 @@ std::string small_text_with(const std::string& was, const std::string& is) {
 }
 
 TEST(TraceJson, LooksAsDocumented) {
-    whitewater::testing::expect_transcript("tests/sim/testdata/small.trace.jsonl",
+    whitewater::testing::expect_transcript("tests/sim/trace/small.trace.jsonl",
                                            to_jsonl(small_trace()));
 }
 

@@ -3,11 +3,11 @@
 #include <rapidcheck/gtest.h>
 
 #include "sim/base/utf8.hpp"
-#include "sim/trace/deflate.hpp"
-#include "sim/trace/invariants.hpp"
-#include "sim/trace/json_text.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
-#include "sim/trace/numbers.hpp"
+#include "sim/trace/files/numbers.hpp"
 #include "tests/sim/trace/samples.hpp"
 
 namespace whitewater::sim::parts_test {

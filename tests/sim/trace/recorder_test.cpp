@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim::recorder_test {
 

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "sim/base/result.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

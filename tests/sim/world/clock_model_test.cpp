@@ -5,7 +5,7 @@
 
 #include <ostream>
 
-#include "sim/clock.hpp"
+#include "sim/world/clock.hpp"
 
 namespace whitewater::sim::clock_model_test {
 

@@ -1,5 +1,5 @@
 // Clocks: drift, steps, freezes, and rounding.
-#include "sim/clock.hpp"
+#include "sim/world/clock.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

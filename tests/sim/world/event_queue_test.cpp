@@ -1,5 +1,5 @@
 // The event queue returns events in the right order.
-#include "sim/event_queue.hpp"
+#include "sim/world/event_queue.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/check.hpp"
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::process_fault_test {
 

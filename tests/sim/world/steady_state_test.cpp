@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim::steady_state_test {
 

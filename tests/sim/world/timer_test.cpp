@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::timer_test {
 

@@ -1,5 +1,5 @@
 // The scripted processes of a WorldHarness.
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/trace.hpp"
-#include "sim/world.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

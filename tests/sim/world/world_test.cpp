@@ -1,5 +1,5 @@
 // The event loop: order, causes, determinism, and the end of faults.
-#include "sim/world.hpp"
+#include "sim/world/world.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "sim/base/check.hpp"
 #include "sim/base/prng.hpp"
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim::world_test {
 

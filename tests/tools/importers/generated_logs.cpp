@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "sim/base/check.hpp"
-#include "tests/kv/linearizability/known_logs.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 
 namespace whitewater::linearizability {

@@ -1,5 +1,5 @@
 // Reads a folder of recorded histories, and the table of their verdicts.
-#include "tests/kv/linearizability/known_logs.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 
 #include <algorithm>
 #include <cstdlib>
@@ -7,7 +7,7 @@
 #include <map>
 #include <sstream>
 
-#include "kv/linearizability/readers/store_history.hpp"
+#include "tools/importers/histories/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/support/project_file.hpp"
 

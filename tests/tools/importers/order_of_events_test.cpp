@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
+#include "tools/importers/histories/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
 namespace whitewater::linearizability::order_of_events_test {

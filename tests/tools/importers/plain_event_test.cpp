@@ -1,5 +1,5 @@
 // Tests that the quick reader of JSON Lines agrees with the general one.
-#include "kv/linearizability/readers/plain_event.hpp"
+#include "tools/importers/histories/plain_event.hpp"
 
 #include <gtest/gtest.h>
 

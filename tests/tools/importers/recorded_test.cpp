@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "tests/kv/linearizability/known_logs.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
 
 namespace whitewater::linearizability::recorded_test {

@@ -14,10 +14,10 @@
 #include <set>
 #include <string>
 
-#include "raft/server.hpp"
-#include "scenarios/runner/run.hpp"
+#include "raft/server/server.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/prng.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 namespace whitewater {
 namespace {

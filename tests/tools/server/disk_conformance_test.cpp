@@ -9,7 +9,7 @@
 #include <csignal>
 
 #include "sim/base/prng.hpp"
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/world/world_harness.hpp"
 #include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/machine/real_machine.hpp"
 

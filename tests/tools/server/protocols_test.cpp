@@ -1,7 +1,7 @@
 // The server's side of gRPC and of the protocol between servers, without sockets.
 #include <gtest/gtest.h>
 
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 #include "tools/server/grpc/server_session.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/report/histogram.hpp"

@@ -2,10 +2,10 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tests/support/project_file.hpp"
-#include "tests/tools/support.hpp"
-#include "tools/whitewater/report/junit.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tools/whitewater/summary/junit.hpp"
 
 namespace whitewater::tools::commands_test {
 namespace {

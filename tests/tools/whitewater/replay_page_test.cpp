@@ -1,14 +1,14 @@
 // The replay page contains the trace and the report, and treats both as data.
-#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/pages/replay_page.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "sim/base/bytes.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 namespace whitewater::tools::replay_page_test {
 namespace {

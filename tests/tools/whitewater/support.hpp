@@ -8,7 +8,7 @@
 #include <string>
 
 #include "sim/base/bytes.hpp"
-#include "tests/scenarios/play.hpp"
+#include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/output/print.hpp"

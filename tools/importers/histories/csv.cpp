@@ -1,9 +1,9 @@
 // Reads a table whose header names the fields, with commas, semicolons, tabs, or bars.
 #include <fmt/format.h>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/records/padding.hpp"
-#include "kv/linearizability/readers/records/records.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/padding.hpp"
+#include "tools/importers/histories/records.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,5 +1,5 @@
 // Compares an operation with the types in tests/robustness/model of etcd 3.6 and 3.7.
-#include "kv/linearizability/readers/ignored/etcd_fields.hpp"
+#include "tools/importers/histories/etcd_fields.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "kv/linearizability/readers/datum.hpp"
-#include "kv/linearizability/readers/ignored/omissions.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
+#include "kv/linearizability/recorded/omissions.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Flattens a nested record, and matches the paths of its fields against names from the end.
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 
 #include <fmt/format.h>
 

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/readers/datum.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 
 namespace whitewater::linearizability {
 

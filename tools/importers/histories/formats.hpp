@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/readers/log_builder.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "tools/importers/histories/log_builder.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,9 +1,9 @@
 // Keeps IDs in a sorted list or, if they are not ascending numbers, in a hash table.
-#include "kv/linearizability/readers/id_index.hpp"
+#include "tools/importers/histories/id_index.hpp"
 
 #include <algorithm>
 
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::linearizability {

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Tells clients from the nemesis, and brings operations into one form.
-#include "kv/linearizability/readers/jepsen/events.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <array>
 #include <vector>
 
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
 
 namespace whitewater::linearizability {
 namespace {

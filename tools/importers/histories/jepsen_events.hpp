@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,11 +1,11 @@
 // Skips what loggers and terminals put before an operation.
-#include "kv/linearizability/readers/jepsen/log_line.hpp"
+#include "tools/importers/histories/jepsen_log_line.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/formats.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/formats.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,5 +1,5 @@
 // Matches each end with its call.
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 #include <fmt/format.h>
 
@@ -7,8 +7,8 @@
 #include <charconv>
 #include <utility>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 

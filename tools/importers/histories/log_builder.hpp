@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/readers/id_index.hpp"
-#include "kv/linearizability/readers/ignored/other_fields.hpp"
-#include "kv/linearizability/readers/log.hpp"
-#include "kv/linearizability/readers/process_names.hpp"
+#include "tools/importers/histories/id_index.hpp"
+#include "tools/importers/histories/other_fields.hpp"
+#include "kv/linearizability/recorded/log.hpp"
+#include "tools/importers/histories/process_names.hpp"
 
 namespace whitewater::linearizability {
 

@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

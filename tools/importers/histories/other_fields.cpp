@@ -1,10 +1,10 @@
 // Hashes the values of unknown fields, and guesses which of these fields hold times.
-#include "kv/linearizability/readers/ignored/other_fields.hpp"
+#include "tools/importers/histories/other_fields.hpp"
 
 #include <utility>
 
-#include "kv/linearizability/readers/records/field_finder.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/importers/histories/field_finder.hpp"
+#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -3,7 +3,7 @@
 // Padding makes the cells of a column equally wide, and a longer text only makes a cell wider. So
 // the narrowest cell shows how far the padding goes. If one cell is "a " and another is "a", the
 // column has no padding, and the space may be data.
-#include "kv/linearizability/readers/records/padding.hpp"
+#include "tools/importers/histories/padding.hpp"
 
 #include <algorithm>
 

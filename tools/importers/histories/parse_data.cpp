@@ -1,5 +1,5 @@
 // Parses EDN and JSON, which differ in little more than colons and commas.
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "kv/linearizability/readers/characters.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::linearizability {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/readers/datum.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::linearizability {

@@ -1,8 +1,8 @@
 // Parses the strings of EDN and JSON, with their escapes.
 #include <charconv>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 

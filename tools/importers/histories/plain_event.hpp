@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,5 +1,5 @@
 // Maps the names of processes to numbers and back.
-#include "kv/linearizability/readers/process_names.hpp"
+#include "tools/importers/histories/process_names.hpp"
 
 #include <charconv>
 #include <optional>

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

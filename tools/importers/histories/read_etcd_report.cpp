@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/ignored/etcd_fields.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/etcd_fields.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,11 +1,11 @@
 // Reads the maps that Jepsen and its relatives write, in EDN or JSON, and Porcupine's test data.
 #include <fmt/format.h>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/jepsen/events.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
-#include "kv/linearizability/readers/records/records.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/parse_data.hpp"
+#include "tools/importers/histories/records.hpp"
+#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {

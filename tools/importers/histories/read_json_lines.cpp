@@ -4,10 +4,10 @@
 #include <array>
 #include <utility>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
-#include "kv/linearizability/readers/plain_event.hpp"
-#include "kv/linearizability/readers/records/records.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/parse_data.hpp"
+#include "tools/importers/histories/plain_event.hpp"
+#include "tools/importers/histories/records.hpp"
 
 namespace whitewater::linearizability {
 namespace {

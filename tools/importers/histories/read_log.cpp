@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/jepsen/events.hpp"
-#include "kv/linearizability/readers/records/records.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/records.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/jepsen/events.hpp"
-#include "kv/linearizability/readers/jepsen/log_line.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen_log_line.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
 namespace {

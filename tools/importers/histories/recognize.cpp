@@ -3,8 +3,8 @@
 #include <array>
 #include <utility>
 
-#include "kv/linearizability/readers/formats.hpp"
-#include "kv/linearizability/readers/jepsen/log_line.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/importers/histories/jepsen_log_line.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,13 +1,13 @@
 // Finds the parts of an operation among the fields of a record.
-#include "kv/linearizability/readers/records/records.hpp"
+#include "tools/importers/histories/records.hpp"
 
 #include <fmt/format.h>
 
 #include <array>
 #include <limits>
 
-#include "kv/linearizability/readers/jepsen/events.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
 namespace {

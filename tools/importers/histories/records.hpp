@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/linearizability/readers/log_builder.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 
 namespace whitewater::linearizability {
 

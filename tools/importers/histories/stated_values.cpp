@@ -1,6 +1,6 @@
 // Collects what the replies say about the state, beyond the value of a read.
-#include "kv/linearizability/readers/log_builder.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 
 namespace whitewater::linearizability {
 

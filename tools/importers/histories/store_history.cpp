@@ -1,5 +1,5 @@
 // Interprets the operations of a log as those of a store.
-#include "kv/linearizability/readers/store_history.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 #include <fmt/format.h>
 
@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "kv/linearizability/readers/jepsen/events.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,8 +1,8 @@
 // Converts a log into a history of the store.
 #pragma once
 
-#include "kv/linearizability/history.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,13 +1,13 @@
 // Converts times with whole numbers only, so that none is rounded past another.
-#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/importers/histories/times.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <chrono>
 #include <string>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,12 +1,12 @@
 // Puts the events of all journals into one order.
-#include "tools/whitewater/recordings/traces/journals/merge.hpp"
+#include "tools/importers/journals/merge.hpp"
 
 #include <algorithm>
 #include <map>
 
-#include "kv/trace_schema.hpp"
-#include "sim/trace/invariants.hpp"
-#include "tools/whitewater/recordings/traces/journals/translator.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/trace/files/invariants.hpp"
+#include "tools/importers/journals/translator.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

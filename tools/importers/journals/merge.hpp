@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 
 namespace whitewater::tools {
 

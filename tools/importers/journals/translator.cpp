@@ -1,11 +1,11 @@
 // The events that change on their way from a journal to the trace.
-#include "tools/whitewater/recordings/traces/journals/translator.hpp"
+#include "tools/importers/journals/translator.hpp"
 
 #include <algorithm>
 
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "sim/base/fault.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::tools {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "kv/transactions/requests.hpp"
-#include "sim/fault.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/transaction_requests.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

@@ -1,6 +1,6 @@
 // Compares each step of etcd's trace with the one before it.
-#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
+#include "tools/importers/server_logs/libraries.hpp"
+#include "tools/importers/server_logs/names.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "tools/whitewater/recordings/traces/server_logs/log_file.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 namespace whitewater::tools {
 

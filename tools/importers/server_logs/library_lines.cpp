@@ -7,11 +7,11 @@
 #include <iterator>
 #include <sstream>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/records/times.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/times.hpp"
+#include "tools/importers/server_logs/libraries.hpp"
+#include "tools/importers/server_logs/lines.hpp"
+#include "tools/importers/server_logs/unknown_fields.hpp"
 
 namespace whitewater::tools {
 

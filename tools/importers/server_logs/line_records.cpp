@@ -1,8 +1,8 @@
 // Unwraps the lines of containers, and reads logfmt.
 #include <algorithm>
 
-#include "kv/linearizability/readers/parse_data.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/importers/histories/parse_data.hpp"
+#include "tools/importers/server_logs/lines.hpp"
 
 namespace whitewater::tools {
 

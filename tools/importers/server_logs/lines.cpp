@@ -1,14 +1,14 @@
 // Finds objects by their brackets, and tells server logs from other files.
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/importers/server_logs/lines.hpp"
 
 #include <algorithm>
 
-#include "kv/linearizability/readers/log.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
-#include "sim/trace/binary.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/whole_lines.hpp"
+#include "kv/linearizability/recorded/log.hpp"
+#include "tools/importers/histories/parse_data.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tools/importers/server_logs/libraries.hpp"
+#include "tools/importers/server_logs/names.hpp"
+#include "tools/importers/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 

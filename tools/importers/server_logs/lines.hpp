@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Numbers servers and groups, and marks the events before which others may be missing.
-#include "tools/whitewater/recordings/traces/server_logs/log_file.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
 

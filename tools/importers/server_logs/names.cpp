@@ -1,10 +1,10 @@
 // Looks up the names of events.
-#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
+#include "tools/importers/server_logs/names.hpp"
 
 #include <array>
 #include <utility>
 
-#include "kv/linearizability/readers/log_builder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::tools {
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string_view>
 
-#include "kv/linearizability/readers/datum.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
+#include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
 

@@ -5,14 +5,14 @@
 #include <map>
 #include <utility>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/libraries.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/whole_lines.hpp"
+#include "tools/importers/server_logs/libraries.hpp"
+#include "tools/importers/server_logs/lines.hpp"
+#include "tools/importers/server_logs/names.hpp"
+#include "tools/importers/server_logs/unknown_fields.hpp"
+#include "tools/importers/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 

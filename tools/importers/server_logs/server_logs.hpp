@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/readers/records/field_finder.hpp"
-#include "raft/types.hpp"
+#include "tools/importers/histories/field_finder.hpp"
+#include "raft/interface/types.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::tools {

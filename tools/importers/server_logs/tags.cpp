@@ -1,12 +1,12 @@
 // Splits a line into names and values, and keeps those that may name a Raft group.
-#include "tools/whitewater/recordings/traces/server_logs/tags.hpp"
+#include "tools/importers/server_logs/tags.hpp"
 
 #include <algorithm>
 #include <array>
 #include <string>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/server_logs/lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,9 +1,9 @@
 // Tries each unknown field as a group, as the content of an entry, and as a flag of a vote.
-#include "tools/whitewater/recordings/traces/server_logs/unknown_fields.hpp"
+#include "tools/importers/server_logs/unknown_fields.hpp"
 
 #include <fmt/format.h>
 
-#include "kv/linearizability/readers/records/times.hpp"
+#include "tools/importers/histories/times.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::tools {

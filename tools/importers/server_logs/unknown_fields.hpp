@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/server_logs/log_file.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/tags.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
+#include "tools/importers/server_logs/tags.hpp"
 
 namespace whitewater::tools {
 

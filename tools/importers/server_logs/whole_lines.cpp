@@ -1,11 +1,11 @@
 // Joins the parts of a line, and turns lists of bytes into text.
-#include "tools/whitewater/recordings/traces/server_logs/whole_lines.hpp"
+#include "tools/importers/server_logs/whole_lines.hpp"
 
 #include <algorithm>
 #include <charconv>
 #include <optional>
 
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

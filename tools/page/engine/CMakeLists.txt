@@ -42,36 +42,36 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS
 list(FILTER sources EXCLUDE REGEX
   "/(raft/guest|runner/folder|linearizability/readers)/")
 list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
-list(REMOVE_ITEM sources ${originals} ${root}/sim/disk/own_files.cpp
-  ${root}/sim/disk/damage.cpp ${root}/sim/world_streams.cpp)
+list(REMOVE_ITEM sources ${originals} ${root}/sim/world/posix/own_files.cpp
+  ${root}/sim/world/posix/damage.cpp ${root}/sim/world/posix/streams.cpp)
 list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/tools/whitewater/report/replay_report.cpp)
+  ${root}/scenarios/report/result/replay_report.cpp)
 # The words for events, their reasons, and the exports.
-list(APPEND sources ${root}/tools/whitewater/recordings/traces/event_filter.cpp)
+list(APPEND sources ${root}/scenarios/export/event_filter.cpp)
 foreach(name event_formatter events/event_phrases message_words words
     report/short_explanation)
   list(APPEND sources ${root}/scenarios/failure/${name}.cpp)
 endforeach()
 foreach(name event_search fault_history obstacles reasons)
-  list(APPEND sources ${root}/tools/whitewater/recordings/traces/why/${name}.cpp)
+  list(APPEND sources ${root}/scenarios/explain/why/${name}.cpp)
 endforeach()
 foreach(name history perfetto shiviz)
-  list(APPEND sources ${root}/tools/whitewater/recordings/traces/export/${name}.cpp)
+  list(APPEND sources ${root}/scenarios/export/${name}.cpp)
 endforeach()
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, the audit, which few runs use, and what
 # serves only other Rafts.
 string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/
-  /tools/whitewater/ /raft/audit/ /raft/judge/ /raft/safety/known/ /raft/safety/findings
+  /tools/whitewater/ /raft/invariants/audit/ /raft/invariants/judge/ /raft/invariants/safety/ /raft/safety/findings
   /raft/safety/old_signatures /kv/trace_schema /sim/trace/upgrade/ /sim/trace/header
-  /sim/trace/names /sim/disk/files/ /kv/connections /raft/safety/sequences)
+  /sim/trace/names /sim/disk/file_system/ /kv/connections /raft/safety/sequences)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})
 # A page waits for these when it opens a long trace, so only they are compiled for speed alone.
-set(reading ${root}/sim/trace/chunk_decoder.cpp ${root}/sim/trace/invariants.cpp
-  ${root}/scenarios/failure/events/event_context.cpp deflate.cpp reader.cpp)
+set(reading ${root}/sim/trace/files/chunk_decoder.cpp ${root}/sim/trace/files/invariants.cpp
+  ${root}/scenarios/explain/events/event_context.cpp deflate.cpp reader.cpp)
 list(REMOVE_ITEM sources ${reading})
 set_source_files_properties(${reading} PROPERTIES COMPILE_OPTIONS -O3)
 include(${root}/tools/cmake/units.cmake)

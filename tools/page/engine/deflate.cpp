@@ -1,6 +1,6 @@
 // Takes the place of libdeflate, which Debian has only for real processors. It writes the zlib
 // format without compression, because the page reads such a trace at once.
-#include "sim/trace/deflate.hpp"
+#include "sim/trace/deflate/deflate.hpp"
 
 #include <algorithm>
 #include <boost/beast/zlib/inflate_stream.hpp>

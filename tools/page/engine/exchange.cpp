@@ -3,8 +3,8 @@
 
 #include <stdexcept>
 
-#include "sim/trace/file.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/file.hpp"
+#include "sim/trace/files/json.hpp"
 
 namespace whitewater::live {
 

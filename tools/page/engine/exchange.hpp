@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::live {
 

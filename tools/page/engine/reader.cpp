@@ -7,14 +7,14 @@
 #include <stdexcept>
 #include <tuple>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/header.hpp"
-#include "sim/trace/numbers.hpp"
-#include "sim/trace/parts.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/header.hpp"
+#include "sim/trace/files/numbers.hpp"
+#include "sim/trace/files/parts.hpp"
 #include "tools/page/engine/exchange.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
-#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+#include "scenarios/export/export.hpp"
+#include "scenarios/explain/why/reasons.hpp"
 
 namespace whitewater::live {
 

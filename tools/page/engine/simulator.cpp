@@ -4,12 +4,12 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/run.hpp"
-#include "sim/trace/binary.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tools/page/engine/exchange.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
-#include "tools/whitewater/report/replay_report.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+#include "scenarios/report/result/replay_report.hpp"
 
 namespace whitewater::live {
 

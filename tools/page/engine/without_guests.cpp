@@ -1,8 +1,8 @@
-// Replaces sim/disk/own_files.cpp, sim/disk/damage.cpp, sim/world_streams.cpp, and raft/guest by
+// Replaces sim/world/posix/own_files.cpp, sim/world/posix/damage.cpp, sim/world/posix/streams.cpp, and raft/guest by
 // empty functions, to keep them out of each page. They serve only an external Raft, and none runs
 // in a page.
 #include "raft/guest/adapter.hpp"
-#include "sim/world_state.hpp"
+#include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {
 

@@ -5,7 +5,7 @@
 #include "scenarios/verdict/verdict.hpp"
 #include "tools/server/commands/load.hpp"
 #include "tools/server/etcd/methods.hpp"
-#include "tools/server/spellings.hpp"
+#include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"

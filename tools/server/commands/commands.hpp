@@ -1,7 +1,7 @@
 // The commands of whitewater-server, and the options that they share.
 #pragma once
 
-#include "tools/server/config.hpp"
+#include "tools/server/machine/config.hpp"
 #include "tools/server/grpc/channel.hpp"
 #include "tools/whitewater/support/options.hpp"
 

@@ -5,7 +5,7 @@
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/methods.hpp"
-#include "tools/server/spellings.hpp"
+#include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {

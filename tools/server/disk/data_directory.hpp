@@ -8,7 +8,7 @@
 #include <optional>
 #include <stdexcept>
 
-#include "raft/consensus.hpp"
+#include "raft/interface/consensus.hpp"
 #include "tools/server/disk/descriptor.hpp"
 
 namespace whitewater::server {

@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "kv/transactions/transaction.hpp"
+#include "kv/store/transaction.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/methods.hpp"
 #include "tools/server/grpc/call.hpp"

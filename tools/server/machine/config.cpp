@@ -1,5 +1,5 @@
 // Reads cluster.yaml, and names the place of each mistake.
-#include "tools/server/config.hpp"
+#include "tools/server/machine/config.hpp"
 
 #include <fmt/ranges.h>
 
@@ -13,7 +13,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/server/spellings.hpp"
+#include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {

@@ -1,7 +1,7 @@
 // Keeps the connections between servers, and decides who may use them.
 #include "tools/server/machine/network.hpp"
 
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 #include "tools/server/report/log.hpp"
 
 namespace whitewater::server {

@@ -1,7 +1,7 @@
 // Writes and reads greetings and messages. All numbers are little-endian.
 #include "tools/server/machine/peer_protocol.hpp"
 
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 
 namespace whitewater::server {
 

@@ -1,7 +1,7 @@
 // The second implementation of sim::Machine: a clock, sockets, and files instead of a simulation.
 #pragma once
 
-#include "sim/process.hpp"
+#include "sim/machine/process.hpp"
 #include "tools/server/disk/disk.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/machine/tracer.hpp"

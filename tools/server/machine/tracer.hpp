@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "sim/trace/journal.hpp"
+#include "sim/trace/files/journal.hpp"
 #include "tools/server/disk/descriptor.hpp"
 
 namespace whitewater::server {

@@ -1,5 +1,5 @@
 // Copies an adapter's declarations out of the child process that has loaded it.
-#include "tools/whitewater/adapters/guest/deferred_object.hpp"
+#include "tools/whitewater/adapters/deferred_object.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -14,7 +14,7 @@
 #include <span>
 
 #include "raft/guest/adapter.hpp"
-#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/adapters/captured_output.hpp"
 #include "sim/base/check.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -1,5 +1,5 @@
 // Opening an adapter, and what it can run.
-#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
 
 #include <dlfcn.h>
 #include <fmt/format.h>
@@ -9,11 +9,11 @@
 #include <sstream>
 #include <utility>
 
-#include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/programs/child.hpp"
-#include "scenarios/programs/pipe.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/adapters/child.hpp"
+#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/programs/shared_object.hpp"
-#include "scenarios/runner/exemption.hpp"
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/adapters/shared_object.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/adapters/guest/deferred_object.hpp"
-#include "tools/whitewater/adapters/libraries/builder.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/adapters/deferred_object.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

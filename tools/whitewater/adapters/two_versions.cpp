@@ -4,8 +4,8 @@
 // are in one process, so the old one gets a namespace of the dynamic linker for itself.
 #include <fmt/format.h>
 
-#include "scenarios/runner/adapters/common_ground.hpp"
-#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "scenarios/run/setup/common_ground.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/adapters/guest/guest.hpp"
-#include "tools/whitewater/adapters/libraries/coverage.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
+#include "tools/whitewater/adapters/build/coverage.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -3,19 +3,19 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/observers/own_files.hpp"
-#include "scenarios/runner/report.hpp"
-#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/observers/own_files.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
 #include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

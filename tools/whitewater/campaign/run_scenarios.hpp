@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "tools/whitewater/campaign/plan/seeds.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/seeds.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

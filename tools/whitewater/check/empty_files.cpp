@@ -1,10 +1,10 @@
 // Tells empty histories from empty logs of servers.
-#include "tools/whitewater/recordings/empty_files.hpp"
+#include "tools/whitewater/check/empty_files.hpp"
 
 #include <filesystem>
 
-#include "kv/linearizability/readers/records/records.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/importers/histories/records.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "kv/linearizability/readers/log.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "kv/linearizability/recorded/log.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 
 namespace whitewater::tools {
 

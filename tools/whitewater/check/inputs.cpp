@@ -1,5 +1,5 @@
 // Recognizes each file by its content, and joins those that belong together.
-#include "tools/whitewater/recordings/inputs.hpp"
+#include "tools/whitewater/check/inputs.hpp"
 
 #include <fmt/format.h>
 
@@ -9,13 +9,13 @@
 #include <map>
 #include <utility>
 
-#include "kv/linearizability/readers/records/records.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
-#include "tools/whitewater/recordings/empty_files.hpp"
-#include "tools/whitewater/recordings/histories/history.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/lines.hpp"
+#include "tools/importers/histories/records.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tools/whitewater/check/empty_files.hpp"
+#include "tools/whitewater/check/histories/history.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/input.hpp"

@@ -8,10 +8,10 @@
 #include <variant>
 #include <vector>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/bytes.hpp"
-#include "sim/trace.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
 

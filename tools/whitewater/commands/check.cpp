@@ -8,19 +8,19 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/recordings/histories/history.hpp"
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
-#include "tools/whitewater/recordings/inputs.hpp"
-#include "tools/whitewater/recordings/traces/check.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/names.hpp"
-#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
+#include "tools/whitewater/check/histories/history.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
+#include "tools/whitewater/check/inputs.hpp"
+#include "tools/whitewater/check/traces/check.hpp"
+#include "tools/importers/server_logs/names.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

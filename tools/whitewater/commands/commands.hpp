@@ -1,7 +1,7 @@
 // The subcommands. Each takes the command-line words after its name and returns an exit code.
 #pragma once
 
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "scenarios/search/shrink/convincing.hpp"
+#include "scenarios/shrink/convincing.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -13,7 +13,7 @@
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

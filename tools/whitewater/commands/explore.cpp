@@ -1,9 +1,9 @@
 // whitewater explore: searches many runs for failures, and shrinks the first of each kind.
 #include "tools/whitewater/campaign/explorer.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/adapters/libraries/builder.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
 #include "tools/whitewater/project/init/own_adapter.hpp"

@@ -7,13 +7,13 @@
 #include <cctype>
 #include <filesystem>
 
-#include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/project/keep.hpp"
+#include "tools/whitewater/project/keep/keep.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 
 namespace whitewater::tools {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/cause/cause.hpp"
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "scenarios/triage/causes/cause.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

@@ -6,15 +6,15 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/plan/versions/base.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/base.hpp"
+#include "tools/whitewater/campaign/versions/old_version.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/campaign/replay/whose_failure.hpp"
 #include "tools/whitewater/campaign/runs/runs.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {

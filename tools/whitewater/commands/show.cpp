@@ -1,17 +1,17 @@
 // whitewater show: prints a trace as text.
-#include "tools/whitewater/recordings/traces/show/show.hpp"
+#include "tools/whitewater/traces/show.hpp"
 
 #include <utility>
 
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/recordings/traces/event_filter_options.hpp"
-#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

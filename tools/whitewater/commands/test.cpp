@@ -2,9 +2,9 @@
 #include <filesystem>
 
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/project/test_result.hpp"
+#include "tools/whitewater/project/test/test_result.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -7,15 +7,15 @@
 #include <array>
 #include <optional>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/recordings/traces/event_filter_options.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
-#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+#include "scenarios/export/export.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"

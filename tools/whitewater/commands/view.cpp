@@ -3,14 +3,14 @@
 #include <filesystem>
 #include <system_error>
 
-#include "scenarios/failure/files.hpp"
-#include "sim/trace/binary.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
-#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
-#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"

@@ -8,18 +8,18 @@
 #include <cctype>
 #include <map>
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/findings.hpp"
-#include "raft/safety/old_signatures.hpp"
-#include "scenarios/failure/common_name.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/search/budgets/counts.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
 #include "scenarios/verdict/excuses.hpp"
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 #include "tools/whitewater/glossary/language_entries.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -9,7 +9,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

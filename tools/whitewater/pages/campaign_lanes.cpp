@@ -1,11 +1,11 @@
 // Draws events as SVG from their records. No text of a user or a guest gets into the picture.
-#include "tools/whitewater/report/campaign_lanes.hpp"
+#include "tools/whitewater/pages/campaign_lanes.hpp"
 
 #include <fmt/format.h>
 
 #include <optional>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 
 namespace whitewater::tools {
 

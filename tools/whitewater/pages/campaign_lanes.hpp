@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 
 namespace whitewater::tools {
 

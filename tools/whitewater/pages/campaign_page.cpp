@@ -1,5 +1,5 @@
 // Writes the HTML of a campaign's page, and keeps each part within its share of the size.
-#include "tools/whitewater/report/campaign_page.hpp"
+#include "tools/whitewater/pages/campaign_page.hpp"
 
 #include <fmt/ranges.h>
 
@@ -7,13 +7,13 @@
 #include <array>
 #include <cctype>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/report/campaign_lanes.hpp"
-#include "tools/whitewater/report/campaign_style.hpp"
+#include "tools/whitewater/pages/campaign_lanes.hpp"
+#include "tools/whitewater/pages/campaign_style.hpp"
 #include "tools/whitewater/support/file_kind.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

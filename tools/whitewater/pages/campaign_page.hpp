@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/failure/report/short_explanation.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Fills the template of the replay page, which tools/page/ui builds.
-#include "tools/whitewater/report/replay_page.hpp"
+#include "tools/whitewater/pages/replay_page.hpp"
 
 #include <cstdint>
 

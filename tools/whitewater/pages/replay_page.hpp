@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "sim/base/bytes.hpp"
-#include "tools/whitewater/report/replay_report.hpp"
+#include "scenarios/report/result/replay_report.hpp"
 
 namespace whitewater::tools {
 

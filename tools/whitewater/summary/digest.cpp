@@ -1,5 +1,5 @@
 // Orders and words the entries of a command's final summary, and writes it as JSON.
-#include "tools/whitewater/report/digest.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 #include <fmt/ranges.h>
 
@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/failure/common_name.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/subcase.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -11,9 +11,9 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/failure/report/upgrade_verdict.hpp"
+#include "scenarios/report/saved/upgrade_verdict.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

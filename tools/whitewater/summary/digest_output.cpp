@@ -1,5 +1,5 @@
 // Prints a command's final summary, and writes it as Markdown.
-#include "tools/whitewater/report/digest_output.hpp"
+#include "tools/whitewater/summary/digest_output.hpp"
 
 #include <unistd.h>
 
@@ -7,13 +7,13 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/runner/report.hpp"
-#include "tools/whitewater/report/digest.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -3,13 +3,13 @@
 
 #include <utility>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/report/saved_explanation.hpp"
-#include "scenarios/runner/judge/loss.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/saved_explanation.hpp"
+#include "scenarios/report/result/loss.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/report/digest.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/summary/digest.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // The elements of a JUnit file.
-#include "tools/whitewater/report/junit.hpp"
+#include "tools/whitewater/summary/junit.hpp"
 
 #include <fmt/format.h>
 

@@ -1,10 +1,10 @@
 // Tests the beginning of a file for each format that Whitewater reads or writes.
 #include "tools/whitewater/support/file_kind.hpp"
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/file.hpp"
 #include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools {

@@ -13,8 +13,8 @@
 #include <memory>
 #include <optional>
 
-#include "kv/linearizability/readers/characters.hpp"
-#include "sim/trace/binary.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -3,9 +3,9 @@
 
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/overrides.hpp"
-#include "sim/trace/file.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/overrides.hpp"
+#include "sim/trace/files/file.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
 

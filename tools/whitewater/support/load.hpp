@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 #include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

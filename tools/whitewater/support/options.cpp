@@ -1,7 +1,7 @@
 // Parses the command line of a subcommand.
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 #include <fmt/format.h>
 

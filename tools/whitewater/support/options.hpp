@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "raft/safety/names.hpp"
+#include "raft/invariants/safety/names.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -8,7 +8,7 @@
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -8,8 +8,8 @@
 #include <map>
 #include <string>
 
-#include "kv/observe/membership.hpp"
-#include "scenarios/failure/event_formatter.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,5 @@
 // Defines and reads the options of the event filter.
-#include "tools/whitewater/recordings/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
 
 #include <fmt/format.h>
 

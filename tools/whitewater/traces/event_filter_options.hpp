@@ -4,7 +4,7 @@
 #include <boost/program_options.hpp>
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/event_filter.hpp"
+#include "scenarios/export/event_filter.hpp"
 
 namespace whitewater::tools {
 

@@ -1,17 +1,17 @@
 // Formats explanations for a terminal.
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <string_view>
 
-#include "kv/explanation/builder/trace_index.hpp"
-#include "kv/observe/membership.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "kv/explanation/explanation.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

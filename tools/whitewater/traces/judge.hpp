@@ -1,7 +1,7 @@
 // The judgement of a trace, which the command line shares with the tests of other projects.
 #pragma once
 
-#include "scenarios/runner/judge/trace_judgement.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
 
 namespace whitewater::tools {
 

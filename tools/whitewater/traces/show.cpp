@@ -1,5 +1,5 @@
 // Writes the lines of `whitewater show`.
-#include "tools/whitewater/recordings/traces/show/show.hpp"
+#include "tools/whitewater/traces/show.hpp"
 
 #include <fmt/format.h>
 
@@ -8,17 +8,17 @@
 #include <utility>
 #include <vector>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/files.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "sim/fault.hpp"
-#include "tools/whitewater/recordings/traces/show/columns.hpp"
-#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+#include "sim/faults/fault.hpp"
+#include "tools/whitewater/traces/columns.hpp"
+#include "scenarios/explain/why/reasons.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/text_buffer.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "scenarios/export/text_buffer.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -3,9 +3,9 @@
 
 #include <cstddef>
 
-#include "sim/trace.hpp"
-#include "sim/trace/json.hpp"
-#include "tools/whitewater/recordings/traces/event_filter.hpp"
+#include "sim/trace/trace.hpp"
+#include "sim/trace/files/json.hpp"
+#include "scenarios/export/event_filter.hpp"
 
 namespace whitewater::tools {
 

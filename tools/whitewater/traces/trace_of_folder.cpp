@@ -1,7 +1,7 @@
 // Chooses between the two traces of a failure.
-#include "tools/whitewater/recordings/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
-#include "scenarios/failure/files.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

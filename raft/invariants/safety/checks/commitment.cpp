@@ -1,8 +1,8 @@
 // Decides from the servers' disks whether an entry is really committed, whatever a server claims.
 #include <algorithm>
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 namespace whitewater::raft {
 

@@ -1,8 +1,8 @@
 // Checks what is committed: who may commit an entry and when, and that later leaders have it.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

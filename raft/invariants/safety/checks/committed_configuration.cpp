@@ -1,6 +1,6 @@
 // Checks that a server heeds the members that it knows to be committed.
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 
@@ -51,7 +51,7 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
     if (!voters.contains(s.self) && !s.began_term_as_voter && knows_to_be_committed(s, latest)) {
         // Each fact holds only until the server follows the leader of a later term.
-        // raft/judge/table.cpp decides which facts excuse the election.
+        // raft/invariants/judge/table.cpp decides which facts excuse the election.
         const Facts facts{
             {FindingFact::refused_a_candidate, s.refused_in >= s.followed_in},
             {FindingFact::chosen_as_learner, s.chosen_as_learner_in >= s.followed_in}};

@@ -1,8 +1,8 @@
 // Checks membership changes: which configuration may follow which, and which one a server uses.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

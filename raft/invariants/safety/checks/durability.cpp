@@ -1,9 +1,9 @@
 // Checks acknowledged writes: a majority has them on disk, and they are never lost.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/logged_read.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/logged_read.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

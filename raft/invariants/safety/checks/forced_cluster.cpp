@@ -4,9 +4,9 @@
 // the old one. They only compare the survivor's first log with the one that it had before.
 #include <utility>
 
-#include "raft/entry.hpp"
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/interface/entry.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

@@ -1,8 +1,8 @@
 // Checks leases in true time, whatever the clocks of their holders show.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

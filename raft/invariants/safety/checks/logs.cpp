@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/entry.hpp"
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/interface/entry.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

@@ -8,8 +8,8 @@
 // The check doesn't know the protocol, so it counts every message, of any kind and term. It also
 // judges when the read is served, which may be well after the leader has confirmed it. Both can
 // only make it miss a mistake.
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

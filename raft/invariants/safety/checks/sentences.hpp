@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/judge/table.hpp"
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 namespace whitewater::raft {
 

@@ -1,8 +1,8 @@
 // Checks that servers with their own state machine report the same value at each position.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
-#include "raft/safety/sentences.hpp"
+#include "raft/invariants/safety/checkers.hpp"
+#include "raft/invariants/safety/checks/sentences.hpp"
 
 namespace whitewater::raft {
 

@@ -6,7 +6,7 @@
 // Either may forget in a crash what it did as leader. That matters only if somebody else saw it.
 #include <algorithm>
 
-#include "raft/safety/checkers.hpp"
+#include "raft/invariants/safety/checkers.hpp"
 
 namespace whitewater::raft {
 

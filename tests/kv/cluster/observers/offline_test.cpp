@@ -1,5 +1,5 @@
 // The offline checkers find in a trace exactly what the live checkers found in the run.
-#include "kv/observe/offline.hpp"
+#include "kv/cluster/observers/offline.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,7 +7,7 @@
 
 #include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "sim/base/check.hpp"
 #include "sim/chaos/injector.hpp"

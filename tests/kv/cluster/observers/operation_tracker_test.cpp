@@ -1,5 +1,5 @@
 // Where operations took effect, and how a second execution is detected.
-#include "kv/observe/operation_tracker.hpp"
+#include "kv/cluster/observers/operation_tracker.hpp"
 
 #include <gtest/gtest.h>
 

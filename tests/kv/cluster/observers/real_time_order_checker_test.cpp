@@ -1,5 +1,5 @@
 // Violations of real-time order that no client notices.
-#include "kv/observe/real_time_order_checker.hpp"
+#include "kv/cluster/observers/real_time_order_checker.hpp"
 
 #include <gtest/gtest.h>
 

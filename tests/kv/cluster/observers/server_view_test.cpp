@@ -1,5 +1,5 @@
 // How a server's view follows its observations.
-#include "kv/observe/server_view.hpp"
+#include "kv/cluster/observers/server_view.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // How operations and results are written to a trace and read back, and the schema that names them.
-#include "kv/observe/trace_words.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "kv/trace_schema.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::kv::trace_words_test {

@@ -5,7 +5,7 @@
 #include <stdio.h>
 
 #define whitewater_raft plain_raft  // NOLINT(readability-identifier-naming)
-#include "../../../tools/project/faulty_raft.c"  // NOLINT(bugprone-suspicious-include)
+#include "../../../tools/whitewater/project/faulty_raft.c"  // NOLINT(bugprone-suspicious-include)
 #undef whitewater_raft
 
 static uint64_t saved_commit(const ww_start* from) {

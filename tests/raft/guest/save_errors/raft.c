@@ -8,7 +8,7 @@
 static uint64_t durable_entries(const void* self);
 #define OWN_MATCH(s) durable_entries(s)
 #define whitewater_raft plain_raft
-#include "../../../tools/project/faulty_raft.c"  // NOLINT(bugprone-suspicious-include)
+#include "../../../tools/whitewater/project/faulty_raft.c"  // NOLINT(bugprone-suspicious-include)
 #undef whitewater_raft
 
 enum { MOST_OPEN_SAVES = 1 << 14 };

@@ -1,5 +1,5 @@
 // Builds the observations of the harness's servers.
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 #include "sim/base/hash.hpp"
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/safety/safety.hpp"
+#include "raft/invariants/safety/safety.hpp"
 
 namespace whitewater::raft {
 

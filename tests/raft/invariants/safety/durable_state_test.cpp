@@ -1,5 +1,5 @@
 // Compares DurableState with a full copy of the log for each write.
-#include "raft/safety/durable_state.hpp"
+#include "raft/invariants/safety/durable_state.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

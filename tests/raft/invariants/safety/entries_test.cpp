@@ -1,5 +1,5 @@
 // Tests the table of all entries, also with several entries per index and after pruning.
-#include "raft/safety/entries.hpp"
+#include "raft/invariants/safety/entries.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

@@ -1,12 +1,12 @@
 // Tests that a check without its evidence is skipped, and that no other check is.
-#include "raft/safety/evidence.hpp"
+#include "raft/invariants/safety/evidence.hpp"
 
 #include <gtest/gtest.h>
 
 #include <string>
 
 #include "sim/base/check.hpp"
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::evidence_test {
 namespace {

@@ -1,5 +1,5 @@
 // Tests the names of the checks and which violations are kept.
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // Tests Leader Completeness at elections and at commits.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::leader_completeness_test {
 namespace {

@@ -1,7 +1,7 @@
 // Tests the checks of logs, each with a violation and with correct behavior close to it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::logs_test {
 namespace {

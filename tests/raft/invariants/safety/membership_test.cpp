@@ -1,5 +1,5 @@
 // The checks of configurations and leases, with scripted servers.
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::membership_test {
 namespace {

@@ -2,7 +2,7 @@
 // behavior close to it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::promises_test {
 namespace {

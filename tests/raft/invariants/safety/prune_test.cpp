@@ -1,7 +1,7 @@
 // Tests that the checks still work for later entries after earlier ones were forgotten.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::prune_test {
 namespace {

@@ -1,7 +1,7 @@
 // Tests what a crash may lose and what a restart must recover.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::recovery_test {
 namespace {

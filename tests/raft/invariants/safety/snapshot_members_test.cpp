@@ -1,7 +1,7 @@
 // The rule snapshot_members. Each bug stands beside the correct run that looks like it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::snapshot_members_test {
 namespace {

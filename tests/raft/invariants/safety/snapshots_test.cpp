@@ -1,7 +1,7 @@
 // Tests that a snapshot must stand for a committed prefix of the log, and for the state after it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::snapshots_test {
 namespace {

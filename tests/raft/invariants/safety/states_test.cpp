@@ -1,7 +1,7 @@
 // Tests the four checks of State Machine Safety, and apply_within_commit.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::states_test {
 namespace {

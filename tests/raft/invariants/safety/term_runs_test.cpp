@@ -1,5 +1,5 @@
 // Compares TermRuns with a log that is a plain list of terms.
-#include "raft/safety/term_runs.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck.h>

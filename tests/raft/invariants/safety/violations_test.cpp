@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 #include "tests/support/transcript.hpp"
 
 namespace whitewater::raft::violations_test {

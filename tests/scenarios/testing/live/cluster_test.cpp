@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "tests/scenarios/live/reports.hpp"
+#include "tests/scenarios/testing/live/reports.hpp"
 
 namespace whitewater::test::cluster_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "scenarios/testing/raft_under_test.hpp"
-#include "tests/scenarios/live/reports.hpp"
+#include "tests/scenarios/testing/live/reports.hpp"
 
 namespace whitewater::test::raft_properties_test {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <array>
 
-#include "scenarios/search/shrink/local_executor.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/live/start.hpp"
+#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/project_raft.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "tests/support/scale.hpp"

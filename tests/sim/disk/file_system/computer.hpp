@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/sim/files/file_steps.hpp"
-#include "tests/sim/world_harness.hpp"
+#include "tests/sim/disk/file_system/file_steps.hpp"
+#include "tests/sim/world/world_harness.hpp"
 
 namespace whitewater::sim {
 

@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "tests/sim/files/computer.hpp"
+#include "tests/sim/disk/file_system/computer.hpp"
 
 namespace whitewater::sim::file_damage_test {
 namespace {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "tests/sim/files/file_steps.hpp"
+#include "tests/sim/disk/file_system/file_steps.hpp"
 
 namespace whitewater::sim::file_laws_test {
 namespace {

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "tests/sim/files/file_steps.hpp"
+#include "tests/sim/disk/file_system/file_steps.hpp"
 
 namespace whitewater::sim::file_record_test {
 namespace {

@@ -1,5 +1,5 @@
 // Reads steps, and describes files.
-#include "tests/sim/files/file_steps.hpp"
+#include "tests/sim/disk/file_system/file_steps.hpp"
 
 #include <algorithm>
 #include <cstring>

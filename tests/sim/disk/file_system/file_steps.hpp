@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/disk/files/file_record.hpp"
+#include "sim/disk/file_system/file_record.hpp"
 
 namespace whitewater::sim {
 

@@ -1,7 +1,7 @@
 // The crash model agrees with what was measured on real ext4 and XFS.
 #include <gtest/gtest.h>
 
-#include "tests/sim/files/file_steps.hpp"
+#include "tests/sim/disk/file_system/file_steps.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::sim::kernel_test {
@@ -18,7 +18,7 @@ struct Case {
 std::vector<Case> read_cases() {
     std::vector<Case> cases;
     for (const std::string& line :
-         split_at(testing::read_project_file("tests/sim/files/kernel_cases.txt"), "\n")) {
+         split_at(testing::read_project_file("tests/sim/disk/file_system/kernel_cases.txt"), "\n")) {
         const std::string value = line.substr(line.find(' ') + 1);
         if (line.starts_with("case: ")) cases.emplace_back().name = value;
         if (line.starts_with("steps: ")) cases.back().steps.take(value);

@@ -1,7 +1,7 @@
 // The world's faults reach a program's own files.
 #include <gtest/gtest.h>
 
-#include "tests/sim/files/computer.hpp"
+#include "tests/sim/disk/file_system/computer.hpp"
 
 namespace whitewater::sim::own_files_test {
 namespace {

@@ -1,5 +1,5 @@
 // Tests each primitive that the kit simulates. The same tests run on Linux, and in the kit.
-#include "tests/tools/cpp/primitives.hpp"
+#include "tests/tools/kits/cpp/primitives.hpp"
 
 #include <poll.h>
 #include <sys/epoll.h>

@@ -15,7 +15,7 @@
 #include <tuple>
 #include <whitewater.hpp>
 
-#include "tests/tools/cpp/primitives.hpp"
+#include "tests/tools/kits/cpp/primitives.hpp"
 
 namespace probe {
 

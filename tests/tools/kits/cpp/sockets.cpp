@@ -13,7 +13,7 @@
 #include <string>
 #include <thread>
 
-#include "tests/tools/cpp/primitives.hpp"
+#include "tests/tools/kits/cpp/primitives.hpp"
 
 namespace {
 

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <fmt/format.h>
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios::crash_id_test {
 namespace {

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include <regex>
-#include "tests/tools/guests/support.hpp"
+#include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::crash_test {
 namespace {

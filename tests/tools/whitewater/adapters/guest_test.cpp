@@ -1,7 +1,7 @@
 // Tests `whitewater run` with Rafts that crash, exit, or talk nonsense.
 #include <cstdlib>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::guest_test {
 namespace {

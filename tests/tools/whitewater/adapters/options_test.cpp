@@ -1,8 +1,8 @@
 // Tests how an adapter's options get from scenarios and commands to its servers.
 #include <filesystem>
 
-#include "scenarios/search/swarm/random_scenario.hpp"
-#include "tests/tools/guests/support.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::options_test {
 namespace {

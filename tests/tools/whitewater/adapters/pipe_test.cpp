@@ -1,10 +1,10 @@
 // Tests that the pipe carries each field of whitewater.h, with a harness that only takes notes.
-#include "scenarios/programs/pipe.hpp"
+#include "scenarios/adapters/pipe.hpp"
 
 #include <fmt/format.h>
 
 #include "raft/guest/adapter.hpp"
-#include "tests/tools/guests/support.hpp"
+#include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::pipe_test {
 namespace {

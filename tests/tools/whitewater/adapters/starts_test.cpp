@@ -1,5 +1,5 @@
 // Counts how often a campaign starts the program of its adapter.
-#include "tests/tools/guests/support.hpp"
+#include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::starts_test {
 namespace {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools {
 

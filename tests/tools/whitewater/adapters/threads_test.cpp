@@ -1,6 +1,6 @@
 // Tests the settings, stalls, and stacks of a guest with threads.
-#include "scenarios/search/swarm/random_scenario.hpp"
-#include "tests/tools/guests/support.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
+#include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::threads_test {
 namespace {

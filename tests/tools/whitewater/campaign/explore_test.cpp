@@ -2,9 +2,9 @@
 #include <filesystem>
 
 #include "tests/support/scale.hpp"
-#include "tests/tools/support.hpp"
-#include "tools/whitewater/campaign/files/campaign_folder.hpp"
-#include "tools/whitewater/campaign/files/records.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tools/whitewater/campaign/runs/campaign_folder.hpp"
+#include "tools/whitewater/campaign/runs/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 

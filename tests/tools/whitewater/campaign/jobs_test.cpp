@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/bytes.hpp"
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
 
 namespace whitewater::tools::jobs_test {

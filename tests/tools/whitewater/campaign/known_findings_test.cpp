@@ -1,7 +1,7 @@
 // Findings that --known ignores, in the run and in its trace.
-#include "kv/observe/offline.hpp"
+#include "kv/cluster/observers/offline.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::known_findings_test {
 namespace {

@@ -1,8 +1,8 @@
 // Which of many runs `whitewater run` writes to its files.
 #include <filesystem>
 
-#include "sim/trace/file.hpp"
-#include "tests/tools/support.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::run_files_test {

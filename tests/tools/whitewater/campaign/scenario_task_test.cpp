@@ -1,5 +1,5 @@
 // Runs scenarios in workers with a consensus that crashes, hangs, or keeps state.
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -7,8 +7,8 @@
 #include <csignal>
 #include <functional>
 
-#include "sim/trace/file.hpp"
-#include "tests/scenarios/play.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::tools::scenario_task_test {
 namespace {

@@ -1,5 +1,5 @@
 // `whitewater shrink` finds the failure in a scenario or a trace, and writes a shorter scenario.
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::shrink_test {
 namespace {

@@ -2,7 +2,7 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::situations_test {
 namespace {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "kv/trace_schema.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/json.hpp"
-#include "tests/tools/support.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/json.hpp"
+#include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::check_test {
@@ -88,7 +88,7 @@ TEST(CheckCommand, TakesAnInitialValueOnlyForHistories) {
 // Moves the result of an operation to a server, so no client received what the explanation says.
 TEST(CheckCommand, ReportsThatAChangedTraceContradictsItself) {
     const std::string scenario =
-        testing::read_project_file("tests/tools/replay/scenarios/stale_read.scenario");
+        testing::read_project_file("tests/tools/page/scenarios/stale_read.scenario");
     sim::Trace trace = trace_of_run(scenario, 1);
     const auto written =
         std::find_if(trace.records.begin(), trace.records.end(), [](const sim::Record& record) {

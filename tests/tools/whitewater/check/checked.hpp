@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools {
 

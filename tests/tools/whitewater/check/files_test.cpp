@@ -4,9 +4,9 @@
 #include <cstdio>
 #include <filesystem>
 
-#include "kv/linearizability/readers/log.hpp"
-#include "sim/trace/deflate.hpp"
-#include "tests/tools/inputs/checked.hpp"
+#include "kv/linearizability/recorded/log.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "tests/tools/whitewater/check/checked.hpp"
 #include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools::files_test {

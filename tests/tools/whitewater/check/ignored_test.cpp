@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/tools/inputs/checked.hpp"
+#include "tests/tools/whitewater/check/checked.hpp"
 
 namespace whitewater::tools::ignored_test {
 namespace {

@@ -1,7 +1,7 @@
 // Tests that `check` reads what Jepsen and its relatives write.
 #include <gtest/gtest.h>
 
-#include "tests/tools/inputs/checked.hpp"
+#include "tests/tools/whitewater/check/checked.hpp"
 
 namespace whitewater::tools::jepsen_test {
 namespace {

@@ -3,11 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "kv/observe/offline.hpp"
-#include "raft/server.hpp"
-#include "scenarios/runner/report.hpp"
-#include "sim/trace/binary.hpp"
-#include "tests/tools/support.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "raft/server/server.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::skipped_checks_test {
 namespace {

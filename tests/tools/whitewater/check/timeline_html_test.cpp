@@ -1,5 +1,5 @@
 // The web page of a history's timeline.
-#include "tools/whitewater/recordings/histories/timeline_html.hpp"
+#include "tools/whitewater/check/histories/timeline_html.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 // Tests that `check` compares values as data, and that its explanations name what is wrong.
 #include <gtest/gtest.h>
 
-#include "tests/tools/inputs/checked.hpp"
+#include "tests/tools/whitewater/check/checked.hpp"
 
 namespace whitewater::tools::values_test {
 namespace {

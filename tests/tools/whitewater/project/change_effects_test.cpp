@@ -1,5 +1,5 @@
 // The search for fixes, with more runs than its budget can repeat.
-#include "scenarios/failure/triage/change_effects.hpp"
+#include "scenarios/triage/change_effects.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,9 +1,9 @@
 // Reads sources and the complaints of compilers, in the languages that other tests build slowly.
-#include "tools/whitewater/project/reach/changed_code.hpp"
+#include "tools/whitewater/project/test/changed_code.hpp"
 
 #include <gtest/gtest.h>
 
-#include "tools/whitewater/adapters/libraries/build_process.hpp"
+#include "tools/whitewater/adapters/build/build_process.hpp"
 
 namespace whitewater::tools::changed_code_test {
 namespace {

@@ -11,7 +11,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[4]
 PROJECT = """\
 build = 'cc -shared -fPIC -I "$WHITEWATER_INCLUDE" -o raft.so raft.c'
 raft = "raft.so"
@@ -70,7 +70,7 @@ class Case(unittest.TestCase):
         os.environ["XDG_CACHE_HOME"] = str(self.home / "cache")
 
     def begin(self, *bugs):
-        shutil.copy(ROOT / "tests/tools/project/faulty_raft.c", "raft.c")
+        shutil.copy(ROOT / "tests/tools/whitewater/project/faulty_raft.c", "raft.c")
         Path("whitewater.toml").write_text(PROJECT)
         Path(".gitignore").write_text("*.so\n")
         for bug in bugs:

@@ -1,7 +1,7 @@
 // Each classification of a failure, crossed with each kind of failure and each limit of ours.
 #include <gtest/gtest.h>
 
-#include "tests/tools/project/fake_campaign.hpp"
+#include "tests/tools/whitewater/project/fake_campaign.hpp"
 
 namespace whitewater::scenarios::classification_test {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "scenarios/failure/triage/failure_classifier.hpp"
-#include "tests/tools/project/fake_raft.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
+#include "tests/tools/whitewater/project/fake_raft.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/version.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/triage/version.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

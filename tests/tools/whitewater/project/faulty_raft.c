@@ -1,5 +1,5 @@
 /* A Raft as in Figure 2 of the Raft paper, with bugs that can be combined. The variable BUGS names
- * those that it has, separated by spaces. tests/tools/project/two_bugs finds them by BUG("name").
+ * those that it has, separated by spaces. tests/tools/whitewater/project/two_bugs finds them by BUG("name").
  */
 #include <stdbool.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 // The rule that says whose failure it is, with runs that would be slow or rare to simulate.
 #include <gtest/gtest.h>
 
-#include "scenarios/failure/triage/suspect.hpp"
+#include "scenarios/triage/suspect.hpp"
 
 namespace whitewater::scenarios::scoreboard_test {
 namespace {

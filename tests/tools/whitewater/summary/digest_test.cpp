@@ -1,12 +1,12 @@
 // The forms of a digest, and the common names in it.
-#include "tools/whitewater/report/digest.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/failure/common_name.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::tools::digest_test {
 namespace {

@@ -3,11 +3,11 @@
 #include <fstream>
 #include <regex>
 
-#include "raft/judge/table.hpp"
-#include "scenarios/failure/common_name.hpp"
-#include "tests/tools/support.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/glossary/glossary.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::explain_test {
 namespace {

@@ -7,8 +7,8 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {

@@ -3,7 +3,7 @@
 
 #include <cstdlib>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::library_test {
 namespace {
@@ -47,7 +47,7 @@ TEST(Library, SuggestsTheClosestName) {
 }
 
 TEST(Library, CanBeReplacedByAnotherFolder) {
-    ::setenv("WHITEWATER_SCENARIOS", testing::project_file("tests/tools/replay").c_str(), 1);
+    ::setenv("WHITEWATER_SCENARIOS", testing::project_file("tests/tools/page").c_str(), 1);
     const Words replaced = names_of({"@scenarios/two_leaders"});
     ::setenv("WHITEWATER_SCENARIOS", "/nowhere", 1);
     const Words missing = names_of({"@all"});

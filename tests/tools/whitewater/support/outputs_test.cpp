@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tests/support/project_file.hpp"
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::outputs_test {
 namespace {

@@ -1,5 +1,5 @@
 // The comparison of two runs: equal events, the first difference, and its consequences.
-#include "tools/whitewater/recordings/traces/diff/diff.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -7,12 +7,12 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/json.hpp"
 #include "tests/support/transcript.hpp"
-#include "tests/tools/support.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/recordings/traces/diff/names.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/whitewater/traces/diff/names.hpp"
 
 namespace whitewater::tools::diff_test {
 namespace {
@@ -105,7 +105,7 @@ TEST(Diff, PrintsTheLostMessageFieldByField) {
     options.name_a = "lossy.trace";
     options.name_b = "calm.trace";
     whitewater::testing::expect_transcript(
-        "tests/tools/testdata/diff.txt",
+        "tests/tools/whitewater/testdata/diff.txt",
         format_comparison(lossy, calm, compare(lossy, calm), options));
 }
 

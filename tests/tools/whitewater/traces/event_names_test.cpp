@@ -3,14 +3,14 @@
 
 #include <map>
 
-#include "kv/observe/trace_words.hpp"
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/guest/whitewater.h"
-#include "raft/safety/names.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/base/fault.hpp"
-#include "sim/fault.hpp"
+#include "raft/invariants/safety/names.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/faults/kinds.hpp"
+#include "sim/faults/fault.hpp"
 
 namespace whitewater::tools::event_names_test {
 namespace {

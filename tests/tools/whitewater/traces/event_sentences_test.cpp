@@ -1,8 +1,8 @@
 // Tests the page's sentences for events, where they need to know about earlier events.
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/parts.hpp"
-#include "tests/scenarios/play.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/parts.hpp"
+#include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::event_sentences_test {
 namespace {

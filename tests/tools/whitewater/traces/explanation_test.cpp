@@ -1,6 +1,6 @@
 // Explanations as text, and the verdict in the header of a trace.
 #include "sim/trace/upgrade/upgrade.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,13 +8,13 @@
 
 #include <algorithm>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/run.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
+#include "tools/whitewater/traces/judge.hpp"
 #include "tools/whitewater/support/load.hpp"
 
 namespace whitewater::tools::explanation_test {
@@ -100,7 +100,7 @@ TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
 // Both verdicts point to the wrong answer, not to the end of the run.
 TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     const std::string file =
-        testing::project_file("tests/tools/replay/scenarios/stale_read.scenario");
+        testing::project_file("tests/tools/page/scenarios/stale_read.scenario");
     const auto loaded = load_scenarios({ScenarioFile{file, file}}, {});
     ASSERT_TRUE(bool(loaded));
     sim::Trace trace;

@@ -1,5 +1,5 @@
 // Traces converted to histories and to Mermaid diagrams.
-#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "scenarios/export/export.hpp"
 
 #include <gtest/gtest.h>
 
@@ -7,12 +7,12 @@
 #include <sstream>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
-#include "kv/observe/offline.hpp"
-#include "kv/observe/trace_words.hpp"
-#include "tests/tools/support.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "kv/cluster/observers/offline.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools::export_test {
 namespace {

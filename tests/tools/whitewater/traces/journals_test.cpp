@@ -1,9 +1,9 @@
 // Merging the journals of real servers: order, crashes, lost messages, and what is left out.
 #include <gtest/gtest.h>
 
-#include "kv/trace_schema.hpp"
-#include "kv/transactions/transaction.hpp"
-#include "tools/whitewater/recordings/traces/journals/merge.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "kv/store/transaction.hpp"
+#include "tools/importers/journals/merge.hpp"
 
 namespace whitewater::tools::journals_test {
 namespace {

@@ -1,11 +1,11 @@
 // Tests that traces, `show`, and the exports have the content of messages.
 #include <gtest/gtest.h>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/trace/binary.hpp"
-#include "tests/scenarios/play.hpp"
-#include "tests/tools/support.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tests/scenarios/run/play.hpp"
+#include "tests/tools/whitewater/support.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 
 namespace whitewater::tools::messages_test {

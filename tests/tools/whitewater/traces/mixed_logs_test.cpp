@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/tools/support.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
 
 namespace whitewater::tools::mixed_logs_test {
 namespace {

@@ -4,10 +4,10 @@
 #include <filesystem>
 #include <set>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/run.hpp"
-#include "sim/fault.hpp"
-#include "sim/trace/file.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/run/run.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/trace/files/file.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"
 

@@ -8,9 +8,9 @@
 #include <set>
 #include <vector>
 
-#include "tests/tools/support.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "scenarios/export/export.hpp"
 
 namespace whitewater::tools::perfetto_test {
 namespace {

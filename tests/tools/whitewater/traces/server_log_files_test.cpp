@@ -3,7 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::server_log_files_test {
 namespace {

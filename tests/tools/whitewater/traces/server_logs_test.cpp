@@ -5,9 +5,9 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "kv/trace_schema.hpp"
-#include "tests/tools/support.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
 
 namespace whitewater::tools::server_logs_test {
 namespace {

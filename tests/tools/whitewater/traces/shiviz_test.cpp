@@ -7,10 +7,10 @@
 #include <set>
 #include <vector>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "tests/tools/support.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/recordings/traces/export/export.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "scenarios/export/export.hpp"
 
 namespace whitewater::tools::shiviz_test {
 namespace {

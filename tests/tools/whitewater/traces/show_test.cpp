@@ -1,17 +1,17 @@
 // Runs as text: the levels of detail, the filter, and the layout.
-#include "tools/whitewater/recordings/traces/show/show.hpp"
+#include "tools/whitewater/traces/show.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/fault.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/faults/fault.hpp"
 #include "tests/support/transcript.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
-#include "tools/whitewater/recordings/traces/show/columns.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/whitewater/traces/columns.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {
@@ -94,7 +94,7 @@ std::string shown(const Trace& trace, Detail detail) {
 
 // Compares the text with the file `name` in testdata.
 void expect_shown(const std::string& name, const std::string& text) {
-    whitewater::testing::expect_transcript("tests/tools/testdata/" + name, text);
+    whitewater::testing::expect_transcript("tests/tools/whitewater/testdata/" + name, text);
 }
 
 std::size_t lines_of(const std::string& text) {

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

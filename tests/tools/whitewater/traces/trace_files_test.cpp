@@ -3,11 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "sim/trace/binary.hpp"
-#include "sim/trace/json.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/json.hpp"
 #include "tests/support/project_file.hpp"
-#include "tests/tools/support.hpp"
-#include "tests/tools/traces/trace_builder.hpp"
+#include "tests/tools/whitewater/support.hpp"
+#include "tests/tools/whitewater/traces/trace_builder.hpp"
 
 namespace whitewater::tools::trace_files_test {
 namespace {

@@ -1,9 +1,9 @@
 // The short answer of `show --why`: it names the faults that matter, and no others.
 #include <fmt/format.h>
 
-#include "tests/scenarios/play.hpp"
-#include "tools/whitewater/recordings/traces/show/show.hpp"
-#include "tools/whitewater/recordings/traces/why/reasons.hpp"
+#include "tests/scenarios/run/play.hpp"
+#include "tools/whitewater/traces/show.hpp"
+#include "scenarios/explain/why/reasons.hpp"
 
 namespace whitewater::tools::why_test {
 namespace {

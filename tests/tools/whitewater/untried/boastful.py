@@ -3,7 +3,7 @@ import sys
 from pathlib import Path
 from unittest import mock
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "tools/guests/python"))
+sys.path.insert(0, str(Path(__file__).resolve().parents[4] / "tools/guests/python"))
 with mock.patch("pipe.serve"):  # raft.py is a program, whose last line would start it
     import pipe
     import raft

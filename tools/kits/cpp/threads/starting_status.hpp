@@ -11,7 +11,7 @@ namespace ww::threads {
 // still being constructed. A constructor can wait for long, and it and its threads can save, apply,
 // and even win an election meanwhile. So this status claims what those acts prove, and no more. The
 // server's own status must then agree with it: if n1's constructor saves term 1, waits, and returns
-// in term 0, n1 has gone back. tests/tools/cpp/host has the cases.
+// in term 0, n1 has gone back. tests/tools/kits/cpp/host has the cases.
 class StartingStatus {
   public:
     StartingStatus(const ww_harness& harness, const ww_start& start);

@@ -29,6 +29,6 @@ export async function browser(flags = shortLived) {
     executablePath: execFileSync(here('find_chromium'), { encoding: 'utf8' }).trim(),
     chromiumSandbox: process.getuid() !== 0, // root can't have one
     args: [...args, ...flags],
-    env: { ...process.env, FONTCONFIG_FILE: here('../../../../tests/tools/replay/fonts.conf') },
+    env: { ...process.env, FONTCONFIG_FILE: here('../../../../tests/tools/page/fonts.conf') },
   });
 }

@@ -89,7 +89,7 @@ test('these runs have used almost every kind of sentence', () => {
 });
 
 test('a client that waits after a refusal has had an answer', async () => {
-  for (const [file, time] of [['scenarios/library/demos/split_brain', 433_000], ['tests/tools/replay/scenarios/joint_and_snapshot', 154_000]]) {
+  for (const [file, time] of [['scenarios/library/demos/split_brain', 433_000], ['tests/tools/page/scenarios/joint_and_snapshot', 154_000]]) {
     const run = await play(join(root, `${file}.scenario`));
     assert.deepEqual(refuted(run), []);
     const retry = run.captions.filter((caption) => caption.time <= time && /, so c1 asks/.test(caption.text)).at(-1);

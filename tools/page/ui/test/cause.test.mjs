@@ -13,7 +13,7 @@ before(async () => (chrome = await browser()));
 after(() => chrome.close());
 
 const report = JSON.parse(reportOf(canonical('lost_write')));
-const seven = pageOf(join(root, 'tests/tools/replay/scenarios/seven_servers.scenario'), 1);
+const seven = pageOf(join(root, 'tests/tools/page/scenarios/seven_servers.scenario'), 1);
 const seqOf = (page) => page.evaluate(() => window.whitewater.app.model.view.seq);
 
 test('a failure opens at its cause, or else at the first violated check', async () => {

@@ -116,7 +116,7 @@ async function runWithAdapter(source, text, wordsFor = () => []) {
 }
 
 test('the page claims nothing about a hidden log', async () => {
-  const run = await runWithAdapter('tests/tools/failure/hidden.c',
+  const run = await runWithAdapter('tests/tools/whitewater/failure/hidden.c',
     'nodes 2\nliveness off\nc1 put x a via n1 -> ok\ndo tidy on n1\ncrash n2\nrestart n2\nwait 1s\n');
   const said = captionsOf(run).map(({ text, detail }) => `${text} ${detail}`).join('\n');
   assert.match(said, /asks for “do tidy on n1.*n2 restarts\./s);

@@ -148,7 +148,7 @@ test('keys and values in an explanation are never interpreted as markup', async 
   const scenario = join(out, 'hostile_loss.scenario');
   const key = '<img src=x onerror=window.hacked=1>';
   const value = '</script><script>window.hacked=1</script>\u202E';
-  writeFileSync(scenario, readFileSync(join(root, 'tests/tools/replay/scenarios/lost_write.scenario'), 'utf8')
+  writeFileSync(scenario, readFileSync(join(root, 'tests/tools/page/scenarios/lost_write.scenario'), 'utf8')
     .replace('put x precious', `put "${key}" "${value}"`).replace(/get x +-> precious/, `get "${key}" -> "${value}"`));
   const { page, problems, close } = await open(chrome, pageOf(scenario), { hash: allPanels });
   for (let i = 0; i < 12; ++i) await page.keyboard.press('y');

@@ -163,7 +163,7 @@ test('the tour shows a restarted server with its log, and returns to the first s
 });
 
 test('text in the diagrams never overlaps or runs out of the canvas', async () => {
-  const many = pageOf(join(root, 'tests/tools/replay/scenarios/many_at_once.scenario'));
+  const many = pageOf(join(root, 'tests/tools/page/scenarios/many_at_once.scenario'));
   const chaos = pageOf(join(root, 'scenarios/library/bugs/vote_before_persist.scenario'), 24);
   const files = [many, chaos, ...['weather', 'two_leaders', 'lost_write', 'stale_read', 'stranded_leader'].map(pageOfRun)];
   for (const file of files) {
@@ -198,7 +198,7 @@ test('text in the diagrams never overlaps or runs out of the canvas', async () =
 });
 
 test('a long log has pages, and each entry shows its term and leads to its event', async () => {
-  const { page, close } = await open(chrome, pageOf(join(root, 'tests/tools/replay/scenarios/many_at_once.scenario')), { hash: 'e=99999999' });
+  const { page, close } = await open(chrome, pageOf(join(root, 'tests/tools/page/scenarios/many_at_once.scenario')), { hash: 'e=99999999' });
   const boxes = page.locator('#logs tbody tr:first-child .w-entry');
   const seen = new Set();
   assert.ok(await page.isDisabled('#later'));

@@ -8,7 +8,7 @@ import { basename, join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { browser, open, out, pageOfRun, pageOfText, root, settled } from './support.mjs';
 
-const folder = join(root, 'tests/tools/replay/pictures');
+const folder = join(root, 'tests/tools/page/pictures');
 
 const pictures = [
   ['healthy_election', {}], ['stranded_leader', { hash: 'e=350&tab=timeline' }], ['two_leaders', {}],

@@ -17,7 +17,7 @@ mkdirSync(out, { recursive: true });
 
 const library = (name) => join(root, 'scenarios/library', `${name}.scenario`);
 // Returns a recorded run, which has an old format.
-export const canonical = (name) => join(root, 'tests/tools/replay/runs', `${name}.trace`);
+export const canonical = (name) => join(root, 'tests/tools/page/runs', `${name}.trace`);
 
 // Returns the bytes of a recorded run in today's format.
 export function converted(name) {

@@ -1,5 +1,5 @@
 // Finds, adds, and removes the entries of the cache.
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
 
 #include <fcntl.h>
 #include <sys/file.h>

@@ -1,5 +1,5 @@
 // Starts a shell, passes its output on, and stops it at a signal.
-#include "tools/whitewater/adapters/libraries/build_process.hpp"
+#include "tools/whitewater/adapters/build/build_process.hpp"
 
 #include <fcntl.h>
 #include <fmt/ranges.h>
@@ -13,7 +13,7 @@
 #include <set>
 
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/adapters/libraries/build_supervisor.hpp"
+#include "tools/whitewater/adapters/build/build_supervisor.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

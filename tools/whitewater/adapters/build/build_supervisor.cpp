@@ -1,7 +1,7 @@
 // Waits for a shell or a signal, and ends the shell's descendants after a signal.
 //
 // All of them stay in Whitewater's process group, so that SIGKILL for that group ends them, too.
-#include "tools/whitewater/adapters/libraries/build_supervisor.hpp"
+#include "tools/whitewater/adapters/build/build_supervisor.hpp"
 
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -11,7 +11,7 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "scenarios/programs/process_tree.hpp"
+#include "scenarios/adapters/transport/process_tree.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Decides whether an adapter has to be built, and runs its builder.
-#include "tools/whitewater/adapters/libraries/builder.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,9 @@
 #include <cctype>
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
-#include "tools/whitewater/adapters/libraries/build_jobs.hpp"
-#include "tools/whitewater/adapters/libraries/checkout_hash.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
+#include "tools/whitewater/adapters/build/build_jobs.hpp"
+#include "tools/whitewater/adapters/build/checkout_hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"

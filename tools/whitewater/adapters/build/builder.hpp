@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/adapters/libraries/build_process.hpp"
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/build/build_process.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 
 namespace whitewater::tools {
 

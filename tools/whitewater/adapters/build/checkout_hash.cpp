@@ -1,6 +1,6 @@
 // Hashes what a build may read from a checkout. A needless build costs seconds, but a missed one
 // tests the wrong code, so each doubt counts as a change.
-#include "tools/whitewater/adapters/libraries/checkout_hash.hpp"
+#include "tools/whitewater/adapters/build/checkout_hash.hpp"
 
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // Reads a builder's table of functions, and lists those that never ran.
-#include "tools/whitewater/adapters/libraries/coverage.hpp"
+#include "tools/whitewater/adapters/build/coverage.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/adapters/libraries/builder.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Finds the folder of an adapter, and reads its library.json.
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/runner/adapters/options.hpp"
+#include "scenarios/run/setup/options.hpp"
 
 namespace whitewater::tools {
 

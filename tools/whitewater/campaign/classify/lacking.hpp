@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "scenarios/runner/guest_raft.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::tools {
 

@@ -3,8 +3,8 @@
 
 #include "scenarios/language/step_queries.hpp"
 #include "tools/whitewater/campaign/classify/worker_variants.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 
 namespace whitewater::tools {
 

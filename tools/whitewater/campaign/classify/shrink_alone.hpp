@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "scenarios/failure/triage/failure_classifier.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

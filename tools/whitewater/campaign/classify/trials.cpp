@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/campaign/classify/lacking.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

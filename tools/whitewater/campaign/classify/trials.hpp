@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/triage/version.hpp"
 #include "tools/whitewater/campaign/runs/run_source.hpp"
 
 namespace whitewater::tools {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-#include "scenarios/failure/triage/variants.hpp"
+#include "scenarios/triage/variants.hpp"
 #include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

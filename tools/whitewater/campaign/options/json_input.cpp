@@ -1,5 +1,5 @@
 // Reads the options that saved results have in common.
-#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
 
 #include <stdexcept>
 

@@ -5,11 +5,11 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/saved_json.hpp"
-#include "scenarios/runner/report.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

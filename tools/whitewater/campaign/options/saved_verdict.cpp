@@ -1,5 +1,5 @@
 // Reads verdict.json, looks for the files of its Raft, and compares the names of two Rafts.
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/cause/separation.hpp"
-#include "scenarios/failure/project/project.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "scenarios/triage/causes/separation.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/files.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Reads --seed and --seeds.
-#include "tools/whitewater/campaign/plan/seeds.hpp"
+#include "tools/whitewater/campaign/options/seeds.hpp"
 
 #include <fmt/format.h>
 

@@ -1,23 +1,23 @@
 // Reads the options of a simulation from the command line.
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/failure/saved_defaults.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/adapters/libraries/build_jobs.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/adapters/build/build_jobs.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

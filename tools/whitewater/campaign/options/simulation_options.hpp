@@ -9,15 +9,15 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/project/project.hpp"
-#include "scenarios/failure/saved_options.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "tools/whitewater/adapters/guest/guest.hpp"
+#include "scenarios/run/run.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/workers/persistent_workers.hpp"
-#include "tools/whitewater/report/digest_output.hpp"
+#include "tools/whitewater/summary/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/campaign/plan/seeds.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/campaign/options/seeds.hpp"
 #include "tools/whitewater/campaign/plan/source_hash.hpp"
 #include "tools/whitewater/campaign/plan/untried_features.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {

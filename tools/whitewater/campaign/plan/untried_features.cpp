@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/observers/checked_files.hpp"
-#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/run/observers/checked_files.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
 
 namespace whitewater::tools {
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/report/digest.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 

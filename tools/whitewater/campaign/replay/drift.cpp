@@ -8,11 +8,11 @@
 
 #include <map>
 
-#include "kv/trace_schema.hpp"
-#include "raft/consensus.hpp"
-#include "scenarios/failure/recorded_run.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
+#include "scenarios/report/calls/recorded_run.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/fault.hpp"
+#include "sim/faults/fault.hpp"
 #include "tools/whitewater/campaign/replay/replay.hpp"
 
 namespace whitewater::tools {

@@ -7,10 +7,10 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "scenarios/failure/project/kept_failure.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/old_version.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -5,11 +5,11 @@
 #include <string>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/campaign/plan/seeds.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/run/run.hpp"
+#include "scenarios/shrink/shrinker.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
+#include "tools/whitewater/campaign/options/seeds.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

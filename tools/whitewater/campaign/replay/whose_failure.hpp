@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/failure/triage/suspect.hpp"
+#include "scenarios/triage/suspect.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,5 @@
 // Reads and extends the files of a campaign.
-#include "tools/whitewater/campaign/files/campaign_folder.hpp"
+#include "tools/whitewater/campaign/runs/campaign_folder.hpp"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -10,7 +10,7 @@
 #include <fstream>
 #include <utility>
 
-#include "tools/whitewater/campaign/files/records.hpp"
+#include "tools/whitewater/campaign/runs/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 #include "tools/whitewater/support/output/print.hpp"

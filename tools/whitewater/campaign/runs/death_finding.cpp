@@ -7,11 +7,11 @@
 #include <cstdlib>
 #include <cstring>
 #include <utility>
-#include "raft/safety/old_signatures.hpp"
-#include "scenarios/runner/adapters/crash.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "raft/invariants/safety/old_signatures.hpp"
+#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

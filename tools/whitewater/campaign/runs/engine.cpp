@@ -6,9 +6,9 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "tools/whitewater/campaign/workers/persistent_task.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "tools/whitewater/campaign/runs/persistent_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "tools/whitewater/campaign/runs/runs.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-#include "kv/trace_schema.hpp"
-#include "scenarios/runner/observers/feature_watch.hpp"
-#include "sim/trace.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

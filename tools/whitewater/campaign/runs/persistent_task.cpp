@@ -1,5 +1,5 @@
 // Writes a run as the input of a task, and reads it in the worker.
-#include "tools/whitewater/campaign/workers/persistent_task.hpp"
+#include "tools/whitewater/campaign/runs/persistent_task.hpp"
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // Lets persistent workers run scenarios that were made after those workers had started.
 #pragma once
 
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

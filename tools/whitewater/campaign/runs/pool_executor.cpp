@@ -1,10 +1,10 @@
 // Gives each worker a few of the scenarios.
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 
 #include <algorithm>
 
-#include "scenarios/runner/judge/judge.hpp"
-#include "tools/whitewater/campaign/workers/persistent_task.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "tools/whitewater/campaign/runs/persistent_task.hpp"
 
 namespace whitewater::tools {
 

@@ -7,10 +7,10 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/failure/recorded_run.hpp"
-#include "scenarios/search/shrink/shrinker.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "scenarios/report/calls/recorded_run.hpp"
+#include "scenarios/shrink/shrinker.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

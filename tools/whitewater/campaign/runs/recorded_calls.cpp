@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "scenarios/programs/captured_output.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/adapters/captured_output.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -1,12 +1,12 @@
 // Writes and reads each field. A record leaves out the fields that are empty.
-#include "tools/whitewater/campaign/files/records.hpp"
+#include "tools/whitewater/campaign/runs/records.hpp"
 
 #include <stdexcept>
 
-#include "scenarios/failure/report/saved_lab_title.hpp"
+#include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/runner/judge/subcase.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "scenarios/verdict/subcase.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
 
 namespace whitewater::tools {
 

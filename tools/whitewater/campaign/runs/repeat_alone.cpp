@@ -4,10 +4,10 @@
 
 #include <utility>
 
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -1,7 +1,7 @@
 // Names and repeats the runs of a search.
 #include "tools/whitewater/campaign/runs/run_source.hpp"
 
-#include "scenarios/failure/files.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 
 namespace whitewater::tools {

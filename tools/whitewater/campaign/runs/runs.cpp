@@ -3,16 +3,16 @@
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/failure/project/retry.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/triage/project/retry.hpp"
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/adapters/options.hpp"
-#include "scenarios/runner/missing_features.hpp"
-#include "scenarios/runner/overrides.hpp"
-#include "scenarios/runner/save_time.hpp"
-#include "scenarios/search/budgets/run_meter.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/overrides.hpp"
+#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/advice/run_meter.hpp"
 #include "tools/whitewater/campaign/runs/feature_meter.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/search/budgets/counts.hpp"
-#include "scenarios/search/swarm/random_scenario.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "tools/whitewater/campaign/plan/plan.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -1,17 +1,17 @@
 // Executes runs in a worker, and decodes their results in the main process.
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 #include <exception>
 #include <optional>
 
-#include "scenarios/failure/cause/event_keeper.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/audit_order.hpp"
-#include "scenarios/runner/judge/judge.hpp"
+#include "scenarios/triage/causes/event_keeper.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/audit_order.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/check.hpp"
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 
 namespace whitewater::tools {
 

@@ -3,11 +3,11 @@
 
 #include <vector>
 
-#include "scenarios/failure/call_tap.hpp"
-#include "scenarios/failure/cause/separation.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
+#include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/runner/run.hpp"
-#include "tools/whitewater/campaign/situations/situation_meter.hpp"
+#include "scenarios/run/run.hpp"
+#include "tools/whitewater/campaign/runs/situation_meter.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
 namespace whitewater::tools {

@@ -1,11 +1,11 @@
 // Compares the situations after all runs with those after a half, a quarter, and an eighth.
-#include "tools/whitewater/campaign/situations/situation_growth.hpp"
+#include "tools/whitewater/campaign/runs/situation_growth.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

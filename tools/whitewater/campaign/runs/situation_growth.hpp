@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/campaign/situations/situation_meter.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/campaign/runs/situation_meter.hpp"
 
 namespace whitewater::tools {
 

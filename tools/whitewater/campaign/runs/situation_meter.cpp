@@ -1,10 +1,10 @@
 // Follows each server through a run's events, and describes its state at each delivery.
-#include "tools/whitewater/campaign/situations/situation_meter.hpp"
+#include "tools/whitewater/campaign/runs/situation_meter.hpp"
 
 #include <algorithm>
 
-#include "kv/command.hpp"
-#include "raft/consensus.hpp"
+#include "kv/store/command.hpp"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::tools {
 

@@ -20,10 +20,10 @@
 #include <cstdint>
 #include <set>
 
-#include "kv/trace_schema.hpp"
-#include "raft/configuration.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/configuration.hpp"
 #include "scenarios/language/setup.hpp"
-#include "sim/trace.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

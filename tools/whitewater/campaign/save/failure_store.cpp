@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/search/shrink/shrunk_text.hpp"
+#include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -12,9 +12,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 #include "tools/whitewater/campaign/save/folder_names.hpp"
-#include "tools/whitewater/campaign/summarize/page/page_file.hpp"
+#include "tools/whitewater/campaign/summarize/page_file.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

@@ -7,17 +7,17 @@
 
 #include <algorithm>
 
-#include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/failure/words.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/adapters/captured_output.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/save/side_by_side.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/campaign/workers/result_bytes.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

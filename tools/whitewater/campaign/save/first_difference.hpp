@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs/run_source.hpp"
 
 namespace whitewater::tools {

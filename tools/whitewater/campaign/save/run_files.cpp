@@ -1,25 +1,25 @@
 // Writes the trace and the replay page of a run.
-#include "tools/whitewater/campaign/run_files.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
 
 #include <fmt/format.h>
 
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/failure/common_name.hpp"
-#include "scenarios/failure/report/sections.hpp"
-#include "scenarios/failure/report/short_explanation.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/report.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/trace/json.hpp"
-#include "tools/whitewater/campaign/workers/scenario_task.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
-#include "tools/whitewater/report/replay_page.hpp"
+#include "sim/trace/files/json.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+#include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"

@@ -5,11 +5,11 @@
 #include <optional>
 #include <string>
 
-#include "kv/explanation/explanation.hpp"
-#include "scenarios/runner/report.hpp"
-#include "scenarios/runner/totals/tally.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "tools/whitewater/campaign/run_scenarios.hpp"
-#include "tools/whitewater/report/replay_report.hpp"
+#include "scenarios/report/result/replay_report.hpp"
 
 namespace whitewater::tools {
 

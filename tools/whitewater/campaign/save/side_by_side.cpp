@@ -7,9 +7,9 @@
 #include <memory>
 #include <utility>
 
-#include "raft/consensus.hpp"
-#include "raft/guest/guest.hpp"
-#include "scenarios/runner/adapters/options.hpp"
+#include "raft/interface/consensus.hpp"
+#include "raft/guest/harness/guest.hpp"
+#include "scenarios/run/setup/options.hpp"
 
 namespace whitewater::tools {
 

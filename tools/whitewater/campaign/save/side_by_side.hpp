@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/guest_tap.hpp"
-#include "scenarios/runner/guest_raft.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "scenarios/report/calls/guest_tap.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -5,18 +5,18 @@
 #include <algorithm>
 #include <chrono>
 
-#include "scenarios/failure/cause/failure_pattern.hpp"
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/failure/report/found_files.hpp"
-#include "scenarios/failure/saved_defaults.hpp"
-#include "scenarios/failure/words.hpp"
-#include "tools/whitewater/campaign/run_files.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
-#include "tools/whitewater/report/replay_page.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/saved/found_files.hpp"
+#include "scenarios/report/saved/saved_defaults.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

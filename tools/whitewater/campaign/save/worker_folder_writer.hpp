@@ -4,8 +4,8 @@
 
 #include <chrono>
 
-#include "scenarios/failure/folder_writer.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "scenarios/report/folder_writer.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/save/first_difference.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

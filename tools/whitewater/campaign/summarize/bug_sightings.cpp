@@ -5,7 +5,7 @@
 
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/triage/bug_list.hpp"
+#include "scenarios/triage/bug_list.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 
 namespace whitewater::tools {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/campaign/summarize/later_failures.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"

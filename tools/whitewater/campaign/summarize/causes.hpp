@@ -4,8 +4,8 @@
 #include <functional>
 #include <vector>
 
-#include "scenarios/failure/cause/grouping.hpp"
-#include "scenarios/failure/triage/failure_classifier.hpp"
+#include "scenarios/triage/causes/grouping.hpp"
+#include "scenarios/triage/failure_classifier.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 
 namespace whitewater::tools {

@@ -2,12 +2,12 @@
 #include <fmt/ranges.h>
 
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/observers/feature_watch.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/run/observers/feature_watch.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
-#include "tools/whitewater/report/campaign_page.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/pages/campaign_page.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

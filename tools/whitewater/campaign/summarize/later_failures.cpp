@@ -5,8 +5,8 @@
 #include <map>
 #include <set>
 
-#include "scenarios/failure/cause/grouping.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/triage/causes/grouping.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::tools {
 

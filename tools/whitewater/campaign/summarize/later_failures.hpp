@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "tools/whitewater/report/digest.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 

@@ -1,11 +1,11 @@
 // Reads each failure's explanation and shrunk scenario from its folder, and writes the page.
-#include "tools/whitewater/campaign/summarize/page/page_file.hpp"
+#include "tools/whitewater/campaign/summarize/page_file.hpp"
 
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/failure/report/saved_explanation.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "scenarios/report/saved_explanation.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

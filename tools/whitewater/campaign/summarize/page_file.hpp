@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "tools/whitewater/report/campaign_page.hpp"
+#include "tools/whitewater/pages/campaign_page.hpp"
 
 namespace whitewater::tools {
 

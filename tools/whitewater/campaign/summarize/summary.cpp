@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"

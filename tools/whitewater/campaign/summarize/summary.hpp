@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/runner/judge/judge.hpp"
-#include "tools/whitewater/campaign/files/campaign_folder.hpp"
-#include "tools/whitewater/report/digest.hpp"
-#include "tools/whitewater/report/junit.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "tools/whitewater/campaign/runs/campaign_folder.hpp"
+#include "tools/whitewater/summary/digest.hpp"
+#include "tools/whitewater/summary/junit.hpp"
 
 namespace whitewater::tools {
 

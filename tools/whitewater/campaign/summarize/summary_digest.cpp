@@ -4,15 +4,15 @@
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/failure/report/course_lab.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/campaign/summarize/later_failures.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -3,11 +3,11 @@
 
 #include <set>
 
-#include "scenarios/runner/observers/own_files.hpp"
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/run/observers/own_files.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "sim/base/printable.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <utility>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/load.hpp"
 

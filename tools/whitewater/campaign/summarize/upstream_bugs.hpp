@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/project/known_bug.hpp"
-#include "tools/whitewater/report/digest.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 

@@ -1,6 +1,6 @@
 // Finds and opens the base, the version that a changed Raft is compared with, by the value of
 // --base.
-#include "tools/whitewater/campaign/plan/versions/base.hpp"
+#include "tools/whitewater/campaign/versions/base.hpp"
 
 #include <fmt/format.h>
 
@@ -8,11 +8,11 @@
 #include <array>
 #include <cctype>
 
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
-#include "tools/whitewater/campaign/plan/versions/isolation.hpp"
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
+#include "tools/whitewater/campaign/versions/isolation.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/shell.hpp"
 

@@ -4,9 +4,9 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/campaign/plan/versions/base_files.hpp"
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "tools/whitewater/campaign/versions/base_files.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

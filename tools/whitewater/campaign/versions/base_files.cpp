@@ -1,17 +1,17 @@
 // Looks up revisions, and exports a commit with its submodules.
-#include "tools/whitewater/campaign/plan/versions/base_files.hpp"
+#include "tools/whitewater/campaign/versions/base_files.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/project/project.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/shell.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

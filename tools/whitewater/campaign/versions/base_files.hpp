@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

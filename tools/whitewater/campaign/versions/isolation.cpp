@@ -1,5 +1,5 @@
 // Compares the files that two versions load, and limits git's search for a repository.
-#include "tools/whitewater/campaign/plan/versions/isolation.hpp"
+#include "tools/whitewater/campaign/versions/isolation.hpp"
 
 #include <fmt/format.h>
 #include <sys/stat.h>
@@ -8,8 +8,8 @@
 #include <chrono>
 #include <cstdlib>
 
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <string>
 
-#include "tools/whitewater/adapters/guest/guest.hpp"
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
 
 namespace whitewater::tools {
 

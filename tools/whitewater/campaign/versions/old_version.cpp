@@ -1,13 +1,13 @@
 // Finds the project that builds an old version, and a name for that version which can be saved.
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "tools/whitewater/campaign/versions/old_version.hpp"
 
 #include <fmt/ranges.h>
 
 #include <filesystem>
 
-#include "tools/whitewater/adapters/libraries/coverage.hpp"
-#include "tools/whitewater/campaign/plan/versions/base.hpp"
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
+#include "tools/whitewater/adapters/build/coverage.hpp"
+#include "tools/whitewater/campaign/versions/base.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

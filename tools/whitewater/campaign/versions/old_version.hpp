@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

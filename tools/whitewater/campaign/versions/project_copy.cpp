@@ -1,5 +1,5 @@
 // Chooses a project's files, copies them, and notes when their build has ended.
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 
 #include "sim/base/hash.hpp"
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/adapters/libraries/builder.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/plan/source_hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

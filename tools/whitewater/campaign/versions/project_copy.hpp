@@ -6,9 +6,9 @@
 #include <map>
 #include <string>
 
-#include "tools/whitewater/adapters/libraries/build_cache.hpp"
-#include "tools/whitewater/adapters/libraries/build_process.hpp"
-#include "tools/whitewater/campaign/plan/versions/base_files.hpp"
+#include "tools/whitewater/adapters/build/build_cache.hpp"
+#include "tools/whitewater/adapters/build/build_process.hpp"
+#include "tools/whitewater/campaign/versions/base_files.hpp"
 
 namespace whitewater::tools {
 

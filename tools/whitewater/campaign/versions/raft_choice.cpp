@@ -1,18 +1,18 @@
 // Lets the project's file supply the Raft and the options that the command line leaves out.
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/files.hpp"
-#include "scenarios/failure/project/kept_failure.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/trace/binary.hpp"
-#include "sim/trace/file.hpp"
-#include "tools/whitewater/adapters/libraries/builder.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/file.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
+#include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"

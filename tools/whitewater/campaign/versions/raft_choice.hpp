@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "tools/whitewater/campaign/simulation_options.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

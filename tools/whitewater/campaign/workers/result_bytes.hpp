@@ -5,9 +5,9 @@
 #include <tuple>
 #include <type_traits>
 
-#include "scenarios/failure/call_tap.hpp"
-#include "scenarios/failure/cause/failed_runs.hpp"
-#include "scenarios/failure/triage/version.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
+#include "scenarios/triage/causes/failed_runs.hpp"
+#include "scenarios/triage/version.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {

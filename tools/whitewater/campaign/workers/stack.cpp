@@ -15,7 +15,7 @@
 #include <memory>
 #include <span>
 
-#include "scenarios/runner/adapters/crash.hpp"
+#include "scenarios/verdict/crash.hpp"
 #include "sim/base/lines.hpp"
 
 namespace whitewater::tools {

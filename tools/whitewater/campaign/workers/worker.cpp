@@ -19,7 +19,7 @@
 #include <new>
 #include <system_error>
 
-#include "scenarios/programs/process_tree.hpp"
+#include "scenarios/adapters/transport/process_tree.hpp"
 #include "tools/whitewater/campaign/workers/keep_memory.hpp"
 #include "tools/whitewater/campaign/workers/stack.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -57,7 +57,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/programs/captured_output.hpp"
+#include "scenarios/adapters/captured_output.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
 

@@ -1,5 +1,5 @@
 // Compares the times of a history with each other: their digits, their sizes, and their zones.
-#include "tools/whitewater/recordings/histories/clocks.hpp"
+#include "tools/whitewater/check/histories/clocks.hpp"
 
 #include <fmt/format.h>
 

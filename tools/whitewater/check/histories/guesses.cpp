@@ -1,5 +1,5 @@
 // Judges a history again with each other reading of its values, and compares the verdicts.
-#include "tools/whitewater/recordings/histories/guesses.hpp"
+#include "tools/whitewater/check/histories/guesses.hpp"
 
 #include <fmt/format.h>
 
@@ -8,12 +8,12 @@
 #include <vector>
 
 #include "kv/linearizability/models/logged_words.hpp"
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/recordings/histories/replies.hpp"
-#include "tools/whitewater/recordings/histories/spellings.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/check/histories/replies.hpp"
+#include "tools/whitewater/check/histories/spellings.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Checks a history and prints the result as text or JSON.
-#include "tools/whitewater/recordings/histories/history.hpp"
+#include "tools/whitewater/check/histories/history.hpp"
 
 #include <fmt/format.h>
 
@@ -9,23 +9,23 @@
 #include <set>
 #include <system_error>
 
-#include "scenarios/runner/report.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/verdict.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/histories/clocks.hpp"
-#include "tools/whitewater/recordings/histories/guesses.hpp"
-#include "tools/whitewater/recordings/histories/initial_value.hpp"
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
-#include "tools/whitewater/recordings/histories/long_values.hpp"
-#include "tools/whitewater/recordings/histories/reading_report.hpp"
-#include "tools/whitewater/recordings/histories/replies.hpp"
-#include "tools/whitewater/recordings/histories/spellings.hpp"
-#include "tools/whitewater/recordings/histories/timeline_html.hpp"
-#include "tools/whitewater/recordings/histories/unknown_fields.hpp"
+#include "tools/whitewater/check/histories/clocks.hpp"
+#include "tools/whitewater/check/histories/guesses.hpp"
+#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
+#include "tools/whitewater/check/histories/long_values.hpp"
+#include "tools/whitewater/check/histories/reading_report.hpp"
+#include "tools/whitewater/check/histories/replies.hpp"
+#include "tools/whitewater/check/histories/spellings.hpp"
+#include "tools/whitewater/check/histories/timeline_html.hpp"
+#include "tools/whitewater/check/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/destination.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

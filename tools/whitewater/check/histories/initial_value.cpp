@@ -1,14 +1,14 @@
 // Reads initial values, and tries whether another one would explain a violation.
-#include "tools/whitewater/recordings/histories/initial_value.hpp"
+#include "tools/whitewater/check/histories/initial_value.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "kv/linearizability/explain/observed.hpp"
-#include "kv/linearizability/readers/parse_data.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -5,9 +5,9 @@
 #include <string_view>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/readers/datum.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
-#include "tools/whitewater/recordings/histories/deadline.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "tools/whitewater/check/histories/deadline.hpp"
 
 namespace whitewater::tools {
 

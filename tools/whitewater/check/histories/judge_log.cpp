@@ -1,5 +1,5 @@
 // Chooses a model, searches within the budget, and translates the result back to the log.
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 #include <fmt/format.h>
 
@@ -9,11 +9,11 @@
 #include "kv/linearizability/explain/observed.hpp"
 #include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/transactions.hpp"
-#include "kv/linearizability/readers/jepsen/events.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
-#include "tools/whitewater/recordings/histories/deadline.hpp"
-#include "tools/whitewater/recordings/histories/initial_value.hpp"
-#include "tools/whitewater/recordings/histories/workloads.hpp"
+#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "tools/whitewater/check/histories/deadline.hpp"
+#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/whitewater/check/histories/workloads.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -8,7 +8,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/explain/timeline.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::tools {

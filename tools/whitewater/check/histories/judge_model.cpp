@@ -8,9 +8,9 @@
 
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
-#include "tools/whitewater/recordings/histories/deadline.hpp"
-#include "tools/whitewater/recordings/histories/initial_value.hpp"
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/check/histories/deadline.hpp"
+#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools {
 

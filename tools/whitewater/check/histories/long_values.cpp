@@ -1,5 +1,5 @@
 // Groups values by their short form, and quotes the text around their first difference.
-#include "tools/whitewater/recordings/histories/long_values.hpp"
+#include "tools/whitewater/check/histories/long_values.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "kv/linearizability/history.hpp"
+#include "kv/linearizability/history/history.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 

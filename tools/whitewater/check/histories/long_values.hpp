@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::tools {
 

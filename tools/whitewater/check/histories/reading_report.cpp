@@ -1,5 +1,5 @@
 // Sums up the lines, operations, and fields of a history that the reader ignored.
-#include "tools/whitewater/recordings/histories/reading_report.hpp"
+#include "tools/whitewater/check/histories/reading_report.hpp"
 
 #include <fmt/format.h>
 
@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/recordings/histories/initial_value.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

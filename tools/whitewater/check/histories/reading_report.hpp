@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::tools {
 

@@ -1,6 +1,6 @@
 // The fast checker knows nothing of replies. So this first tries the order that it has found, and
 // searches with a model of the store only if a reply contradicts that order.
-#include "tools/whitewater/recordings/histories/replies.hpp"
+#include "tools/whitewater/check/histories/replies.hpp"
 
 #include <fmt/format.h>
 
@@ -10,9 +10,9 @@
 
 #include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/model_checker.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
-#include "kv/linearizability/readers/store_history.hpp"
-#include "tools/whitewater/recordings/histories/deadline.hpp"
+#include "tools/importers/histories/field_finder.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "tools/whitewater/check/histories/deadline.hpp"
 
 namespace whitewater::tools {
 

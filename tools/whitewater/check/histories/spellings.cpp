@@ -2,7 +2,7 @@
 //
 // A client writes 4 and reads "4". Either the store has changed the type, which Knossos calls a
 // violation, or the logger has. Nothing in the file says which.
-#include "tools/whitewater/recordings/histories/spellings.hpp"
+#include "tools/whitewater/check/histories/spellings.hpp"
 
 #include <fmt/format.h>
 
@@ -10,8 +10,8 @@
 #include <set>
 
 #include "kv/linearizability/models/logged_words.hpp"
-#include "kv/linearizability/readers/characters.hpp"
-#include "kv/linearizability/readers/records/field_finder.hpp"
+#include "kv/linearizability/recorded/characters.hpp"
+#include "tools/importers/histories/field_finder.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {

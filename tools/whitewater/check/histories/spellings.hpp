@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "tools/whitewater/recordings/histories/history.hpp"
+#include "tools/whitewater/check/histories/history.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Draws a timeline: lanes from top to bottom, events from left to right.
-#include "tools/whitewater/recordings/histories/timeline_html.hpp"
+#include "tools/whitewater/check/histories/timeline_html.hpp"
 
 #include <fmt/format.h>
 

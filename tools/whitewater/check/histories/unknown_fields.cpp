@@ -1,13 +1,13 @@
 // Tries each unknown field as the time, as a result, as a flag, and as a part of the key.
-#include "tools/whitewater/recordings/histories/unknown_fields.hpp"
+#include "tools/whitewater/check/histories/unknown_fields.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
-#include "kv/linearizability/readers/ignored/other_fields.hpp"
-#include "tools/whitewater/recordings/histories/deadline.hpp"
-#include "tools/whitewater/recordings/histories/reading_report.hpp"
+#include "tools/importers/histories/other_fields.hpp"
+#include "tools/whitewater/check/histories/deadline.hpp"
+#include "tools/whitewater/check/histories/reading_report.hpp"
 
 namespace whitewater::tools {
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "tools/whitewater/recordings/histories/history.hpp"
-#include "tools/whitewater/recordings/histories/judge_log.hpp"
+#include "tools/whitewater/check/histories/history.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools {
 

@@ -1,12 +1,12 @@
 // Recognizes Jepsen's and Maelstrom's workloads by their operations and by what their reads return.
-#include "tools/whitewater/recordings/histories/workloads.hpp"
+#include "tools/whitewater/check/histories/workloads.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
 
-#include "kv/linearizability/readers/store_history.hpp"
+#include "tools/importers/histories/store_history.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::tools {

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "kv/linearizability/readers/log.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/result.hpp"
 
 namespace whitewater::tools {

@@ -1,5 +1,5 @@
 // Compares what the servers say about leaders, entries, and commits.
-#include "tools/whitewater/recordings/traces/server_logs/agreement.hpp"
+#include "tools/whitewater/check/server_logs/agreement.hpp"
 
 #include <algorithm>
 #include <iterator>

@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/server_logs/verdict_builder.hpp"
+#include "tools/whitewater/check/server_logs/verdict_builder.hpp"
 
 namespace whitewater::tools {
 

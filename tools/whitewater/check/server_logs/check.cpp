@@ -3,14 +3,14 @@
 
 #include <nlohmann/json.hpp>
 
-#include "scenarios/failure/words.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/report.hpp"
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/check.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tools/whitewater/check/traces/check.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

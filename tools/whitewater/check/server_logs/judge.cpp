@@ -1,5 +1,5 @@
 // Follows each server through its own log, and lists what could not be checked.
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,9 @@
 #include <optional>
 #include <utility>
 
-#include "raft/safety/evidence.hpp"
-#include "raft/safety/term_runs.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/agreement.hpp"
+#include "raft/invariants/safety/evidence.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
+#include "tools/whitewater/check/server_logs/agreement.hpp"
 
 namespace whitewater::tools {
 

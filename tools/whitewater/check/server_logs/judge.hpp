@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/safety/findings.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "tools/whitewater/recordings/traces/server_logs/judge.hpp"
+#include "tools/whitewater/check/server_logs/judge.hpp"
 
 namespace whitewater::tools {
 

@@ -1,21 +1,21 @@
 // Prints the verdict on a trace as text or as a line of JSON.
-#include "tools/whitewater/recordings/traces/check.hpp"
+#include "tools/whitewater/check/traces/check.hpp"
 
 #include <fmt/format.h>
 
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "scenarios/failure/report/short_explanation.hpp"
-#include "scenarios/runner/checks/void_checks.hpp"
-#include "scenarios/runner/findings.hpp"
-#include "scenarios/runner/report.hpp"
-#include "scenarios/runner/totals/substance.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/run_report.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/trace.hpp"
-#include "tools/whitewater/recordings/traces/judge.hpp"
-#include "tools/whitewater/recordings/traces/server_logs/server_logs.hpp"
+#include "sim/trace/trace.hpp"
+#include "tools/whitewater/traces/judge.hpp"
+#include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
 

@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <tuple>
 
-#include "scenarios/failure/saved_json.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 #include "tools/whitewater/project/init/application.hpp"
 #include "tools/whitewater/project/init/dependencies.hpp"
 #include "tools/whitewater/project/init/go_packages.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 #include "tools/whitewater/project/init/templates.hpp"
 
 namespace whitewater::tools::init {

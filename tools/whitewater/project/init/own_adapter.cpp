@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "scenarios/failure/project/project.hpp"
-#include "tools/whitewater/adapters/libraries/manifest.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "tools/whitewater/adapters/build/manifest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 

@@ -1,17 +1,17 @@
 // Shrinks a failure briefly, and takes the needs of its bug from the result.
-#include "tools/whitewater/project/describe_bug.hpp"
+#include "tools/whitewater/project/keep/describe_bug.hpp"
 
 #include <fmt/ranges.h>
 
-#include "scenarios/failure/project/known_bug.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
 #include "tools/whitewater/campaign/classify/shrink_alone.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

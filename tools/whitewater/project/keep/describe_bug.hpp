@@ -1,9 +1,9 @@
 // Describes a failure as a known bug, for `keep --known`.
 #pragma once
 
-#include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/project/keep.hpp"
-#include "tools/whitewater/project/portable_files.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
+#include "tools/whitewater/project/keep/keep.hpp"
+#include "tools/whitewater/project/keep/portable_files.hpp"
 
 namespace whitewater::tools {
 

@@ -1,19 +1,19 @@
 // Chooses a folder in the project for a failure, and appends its entry to whitewater.toml.
-#include "tools/whitewater/project/keep.hpp"
+#include "tools/whitewater/project/keep/keep.hpp"
 
 #include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/common_name.hpp"
-#include "scenarios/failure/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
-#include "tools/whitewater/project/describe_bug.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
+#include "tools/whitewater/project/keep/describe_bug.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/held_signals.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/project/project.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::tools {

@@ -1,12 +1,12 @@
 // Takes the scenarios and the cause of a failure, and as much of its verdict as a replay needs.
-#include "tools/whitewater/project/portable_files.hpp"
+#include "tools/whitewater/project/keep/portable_files.hpp"
 
 #include <filesystem>
 
-#include "scenarios/failure/project/known_bug.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
-#include "tools/whitewater/campaign/files/saved_verdict.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/failure/project/project.hpp"
+#include "scenarios/triage/project/project.hpp"
 
 namespace whitewater::tools {
 

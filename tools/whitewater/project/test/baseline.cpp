@@ -3,10 +3,10 @@
 // For a limit on wasted work, it counts the runs that exceed it, and not single cases, because the
 // cases of one run aren't independent. Some limits are exceeded a little in nearly every run. So a
 // second row counts the runs in which most cases were needless.
-#include "tools/whitewater/project/baseline.hpp"
+#include "tools/whitewater/project/test/baseline.hpp"
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/files/json_input.hpp"
+#include "tools/whitewater/campaign/options/json_input.hpp"
 
 namespace whitewater::tools {
 

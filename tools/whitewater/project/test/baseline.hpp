@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/failure/cause/rate.hpp"
+#include "scenarios/triage/causes/rate.hpp"
 #include "tools/whitewater/campaign/runs/runs.hpp"
 
 namespace whitewater::tools {

@@ -1,14 +1,14 @@
 // Groups the failures that aren't new by their IDs, and counts the runs that a change has altered.
-#include "tools/whitewater/project/change_summary.hpp"
+#include "tools/whitewater/project/test/change_summary.hpp"
 
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "raft/safety/findings.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Compares sources with diff(1), and finds the end of a function by counting brackets.
-#include "tools/whitewater/project/reach/changed_code.hpp"
+#include "tools/whitewater/project/test/changed_code.hpp"
 
 #include <fmt/format.h>
 
@@ -7,10 +7,10 @@
 #include <cstdio>
 
 #include "sim/base/lines.hpp"
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/shell.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

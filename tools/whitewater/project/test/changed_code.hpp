@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/adapters/libraries/coverage.hpp"
-#include "tools/whitewater/campaign/plan/versions/base_files.hpp"
+#include "tools/whitewater/adapters/build/coverage.hpp"
+#include "tools/whitewater/campaign/versions/base_files.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Asks a library's builder for coverage, or runs a project's `build` with compilers that add it.
-#include "tools/whitewater/project/reach/counting_build.hpp"
+#include "tools/whitewater/project/test/counting_build.hpp"
 
 #include <fmt/format.h>
 

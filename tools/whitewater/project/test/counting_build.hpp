@@ -6,9 +6,9 @@
 #include <memory>
 #include <vector>
 
-#include "tools/whitewater/campaign/plan/versions/project_copy.hpp"
-#include "tools/whitewater/project/reach/changed_code.hpp"
-#include "tools/whitewater/project/test_plan.hpp"
+#include "tools/whitewater/campaign/versions/project_copy.hpp"
+#include "tools/whitewater/project/test/changed_code.hpp"
+#include "tools/whitewater/project/test/test_plan.hpp"
 
 namespace whitewater::tools {
 

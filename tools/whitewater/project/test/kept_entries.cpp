@@ -1,5 +1,5 @@
 // Puts the status of each kept failure into words.
-#include "tools/whitewater/project/kept_entries.hpp"
+#include "tools/whitewater/project/test/kept_entries.hpp"
 
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 

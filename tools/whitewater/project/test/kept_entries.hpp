@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "scenarios/failure/triage/known_causes.hpp"
+#include "scenarios/triage/known_causes.hpp"
 #include "tools/whitewater/campaign/plan/plan.hpp"
-#include "tools/whitewater/report/digest.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 

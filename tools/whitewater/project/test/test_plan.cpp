@@ -1,17 +1,17 @@
 // Lets the project's file supply what the command line leaves out.
-#include "tools/whitewater/project/test_plan.hpp"
+#include "tools/whitewater/project/test/test_plan.hpp"
 
 #include <fmt/ranges.h>
 
 #include <filesystem>
 #include <random>
 
-#include "scenarios/failure/report/course_lab.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/programs/pipe.hpp"
-#include "scenarios/runner/totals/tally.hpp"
-#include "tools/whitewater/campaign/plan/versions/old_version.hpp"
-#include "tools/whitewater/campaign/raft_choice.hpp"
+#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/campaign/versions/old_version.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"

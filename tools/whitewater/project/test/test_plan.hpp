@@ -4,11 +4,11 @@
 #include <optional>
 #include <vector>
 
-#include "scenarios/failure/project/kept_failure.hpp"
-#include "scenarios/failure/project/known_bug.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
 #include "tools/whitewater/campaign/explorer.hpp"
-#include "tools/whitewater/campaign/plan/versions/base.hpp"
-#include "tools/whitewater/project/baseline.hpp"
+#include "tools/whitewater/campaign/versions/base.hpp"
+#include "tools/whitewater/project/test/baseline.hpp"
 
 namespace whitewater::tools {
 

@@ -1,20 +1,20 @@
 // Lists the failures of a test as new, known, or gone, and ends it.
-#include "tools/whitewater/project/test_result.hpp"
+#include "tools/whitewater/project/test/test_result.hpp"
 
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/failure/report/course_lab.hpp"
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/bug_sightings.hpp"
-#include "tools/whitewater/project/change_summary.hpp"
-#include "tools/whitewater/project/kept_entries.hpp"
-#include "tools/whitewater/project/reach/unreached.hpp"
+#include "tools/whitewater/project/test/change_summary.hpp"
+#include "tools/whitewater/project/test/kept_entries.hpp"
+#include "tools/whitewater/project/test/unreached.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,7 +1,7 @@
 // Runs a project's test, and sorts its failures into new, known, and gone.
 #pragma once
 
-#include "tools/whitewater/project/test_plan.hpp"
+#include "tools/whitewater/project/test/test_plan.hpp"
 
 namespace whitewater::tools {
 

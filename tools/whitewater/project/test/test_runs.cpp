@@ -1,14 +1,14 @@
 // Runs the saved failures, the scenario files, and the search of a test, one after the other.
-#include "tools/whitewater/project/test_runs.hpp"
+#include "tools/whitewater/project/test/test_runs.hpp"
 
 #include <filesystem>
 
-#include "scenarios/runner/findings.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/campaign/search.hpp"
-#include "tools/whitewater/campaign/workers/pool_executor.hpp"
-#include "tools/whitewater/project/keep.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/project/keep/keep.hpp"
 
 namespace whitewater::tools {
 

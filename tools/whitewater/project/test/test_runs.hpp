@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
-#include "tools/whitewater/project/test_plan.hpp"
+#include "tools/whitewater/project/test/test_plan.hpp"
 
 namespace whitewater::tools {
 

@@ -1,15 +1,15 @@
 // Repeats a test's runs with a build that counts, until they have reached all changed code.
-#include "tools/whitewater/project/reach/unreached.hpp"
+#include "tools/whitewater/project/test/unreached.hpp"
 
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
-#include "scenarios/failure/report/course_lab.hpp"
-#include "tools/whitewater/project/reach/changed_code.hpp"
-#include "tools/whitewater/project/reach/counting_build.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "tools/whitewater/project/test/changed_code.hpp"
+#include "tools/whitewater/project/test/counting_build.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,7 +1,7 @@
 // Names the functions and lines that a change has touched, and that no run of its test has reached.
 #pragma once
 
-#include "tools/whitewater/project/test_runs.hpp"
+#include "tools/whitewater/project/test/test_runs.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Handles SIGINT, SIGTERM, and SIGHUP.
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 
 #include <atomic>
 #include <chrono>

@@ -12,9 +12,9 @@
 
 #include "scenarios/verdict/exit_code.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/support/interrupt.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

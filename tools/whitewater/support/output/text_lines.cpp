@@ -1,5 +1,5 @@
 // Formats counts and times, and wraps lines of text.
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 #include <fmt/format.h>
 #include <sys/ioctl.h>

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/support/words.hpp"
+#include "tools/whitewater/support/output/words.hpp"
 
 namespace whitewater::tools {
 

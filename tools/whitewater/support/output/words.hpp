@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::tools {
 

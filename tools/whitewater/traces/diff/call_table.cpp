@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/recordings/traces/diff/diff.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

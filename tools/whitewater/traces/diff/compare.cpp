@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
-#include "kv/linearizability/probe_table.hpp"
-#include "tools/whitewater/recordings/traces/diff/diff.hpp"
-#include "tools/whitewater/recordings/traces/diff/names.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/whitewater/traces/diff/names.hpp"
 
 namespace whitewater::tools {
 

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/failure/event_formatter.hpp"
-#include "sim/trace.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 

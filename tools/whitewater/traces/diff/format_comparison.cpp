@@ -11,8 +11,8 @@
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "tools/whitewater/recordings/traces/diff/diff.hpp"
-#include "tools/whitewater/support/text_lines.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -1,5 +1,5 @@
 // Computes the names of events and hashes of their other contents.
-#include "tools/whitewater/recordings/traces/diff/names.hpp"
+#include "tools/whitewater/traces/diff/names.hpp"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include <set>
 #include <string_view>
 
-#include "kv/linearizability/probe_table.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/trace/names.hpp"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "scenarios/failure/event_formatter.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 
 namespace whitewater::tools {
 

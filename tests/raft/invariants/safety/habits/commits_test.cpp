@@ -1,7 +1,7 @@
 // Habits of correct Rafts in commits and quorums, each beside the bug that looks like it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::habits_commits_test {
 namespace {

@@ -1,8 +1,8 @@
 // The rule committed_configuration. Each bug stands beside the correct run that looks like it.
 #include <gtest/gtest.h>
 
-#include "raft/entry.hpp"
-#include "tests/raft/safety/checker_harness.hpp"
+#include "raft/interface/entry.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::committed_configuration_test {
 namespace {

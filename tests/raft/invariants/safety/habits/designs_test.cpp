@@ -2,7 +2,7 @@
 // run stands beside the bug that looks like it.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::designs_test {
 namespace {

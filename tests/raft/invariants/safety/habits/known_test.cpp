@@ -1,7 +1,7 @@
 // One known word is enough for a bug that several checks notice.
 #include <gtest/gtest.h>
 
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::habits_known_test {
 namespace {

@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/hash.hpp"
-#include "tests/raft/safety/checker_harness.hpp"
+#include "tests/raft/invariants/safety/checker_harness.hpp"
 
 namespace whitewater::raft::habits_logs_test {
 namespace {

@@ -13,7 +13,7 @@
 #include <thread>
 #include <vector>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

@@ -14,7 +14,7 @@
 #include <set>
 #include <thread>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

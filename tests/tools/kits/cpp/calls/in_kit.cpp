@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <whitewater.hpp>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

@@ -3,7 +3,7 @@
 #include <net/if.h>
 #include <netdb.h>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 int main() {
     signal(SIGPIPE, SIG_IGN);  // as a server does

@@ -9,7 +9,7 @@
 #include <atomic>
 #include <thread>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

@@ -7,7 +7,7 @@
 #include <array>
 #include <initializer_list>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

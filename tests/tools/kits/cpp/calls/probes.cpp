@@ -1,5 +1,5 @@
 // Runs probes by their names, and has the steps that they share. Each socket is a probe's own.
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 #include <fcntl.h>
 #include <poll.h>

@@ -8,7 +8,7 @@
 
 #include <cstdlib>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

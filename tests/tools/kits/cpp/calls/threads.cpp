@@ -11,7 +11,7 @@
 #include <thread>
 #include <vector>
 
-#include "tests/tools/cpp/calls/probes.hpp"
+#include "tests/tools/kits/cpp/calls/probes.hpp"
 
 namespace probes {
 

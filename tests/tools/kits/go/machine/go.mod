@@ -4,4 +4,4 @@ go 1.25
 
 require whitewater v0.0.0
 
-replace whitewater => ../../../../tools/kits/go
+replace whitewater => ../../../../../tools/kits/go

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "sim/base/printable.hpp"
-#include "sim/trace/binary.hpp"
-#include "tests/tools/support.hpp"
+#include "sim/trace/files/binary.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::escapes_test {
 namespace {

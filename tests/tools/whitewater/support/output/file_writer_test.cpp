@@ -6,8 +6,8 @@
 
 #include <csignal>
 
-#include "tests/tools/output/failing_calls.hpp"
-#include "tests/tools/output/replaced_files.hpp"
+#include "tests/tools/whitewater/support/output/failing_calls.hpp"
+#include "tests/tools/whitewater/support/output/replaced_files.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::file_writer_test {

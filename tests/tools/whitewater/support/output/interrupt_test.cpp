@@ -5,7 +5,7 @@
 
 #include <csignal>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools::interrupt_test {
 namespace {

@@ -1,7 +1,7 @@
 // Lists the commands that write files.
-#include "tests/tools/output/replaced_files.hpp"
+#include "tests/tools/whitewater/support/output/replaced_files.hpp"
 
-#include "sim/trace/binary.hpp"
+#include "sim/trace/files/binary.hpp"
 
 namespace whitewater::tools {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tests/tools/support.hpp"
+#include "tests/tools/whitewater/support.hpp"
 
 namespace whitewater::tools {
 

@@ -2,7 +2,7 @@
 import type { Source } from './source.js';
 import type { Seq } from './trace.js';
 
-// kv/trace_schema.cpp says which kinds have which details.
+// kv/store/trace_schema.cpp says which kinds have which details.
 export interface Fault {
   on: Seq;
   off: Seq; // 0: active until the end of the run, or instantaneous

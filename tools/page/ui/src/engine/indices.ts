@@ -6,7 +6,7 @@ import type { Trace } from './trace.js';
 const indexFields = ['last', 'durable', 'committed', 'applied'];
 
 // Throws Damage if an index exceeds the number of events. Each entry is appended by an event of its
-// own, so that is impossible. kv/observe/offline.cpp checks the same.
+// own, so that is impossible. kv/cluster/observers/offline.cpp checks the same.
 export function checkIndices({ events, facts, header }: Trace): void {
   const names = new Names(header);
   const [first, end] = [names.kind('recovered'), names.kind('invoke')]; // what servers report

@@ -1,5 +1,5 @@
 // Finds a leader's match index and next index for each follower. The trace has the match index.
-// The next index follows from the messages that the leader sends, as in raft/progress.cpp.
+// The next index follows from the messages that the leader sends, as in raft/core/progress.cpp.
 import { countUpTo } from './rows.js';
 import type { Run } from './run.js';
 import type { Seq } from './trace.js';

@@ -39,7 +39,7 @@ export interface Opening {
   complaint: string; // a warning that a stalled Raft keeps logging, or ''
 }
 
-// tools/whitewater/report/replay_report.hpp describes its JSON form.
+// scenarios/report/result/replay_report.hpp describes its JSON form.
 export interface Report {
   verdict: string;
   exit: number;

@@ -5,4 +5,4 @@ go 1.15
 
 require whitewater v0.0.0
 
-replace whitewater => ../../../../../tools/guests/go
+replace whitewater => ../../../../../../tools/guests/go
