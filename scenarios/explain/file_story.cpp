@@ -9,12 +9,12 @@
 #include <span>
 #include <tuple>
 
-#include "scenarios/explain/builder/parts.hpp"
 #include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "scenarios/explain/state_paths.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

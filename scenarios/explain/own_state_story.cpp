@@ -7,9 +7,10 @@
 #include <map>
 #include <set>
 
-#include "scenarios/explain/builder/parts.hpp"
 #include "kv/cluster/observers/phrases.hpp"
+#include "scenarios/explain/builder/parts.hpp"
 #include "scenarios/explain/file_words.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

@@ -15,11 +15,9 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "tools/whitewater/support/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
-using scenarios::Importance;
 using sim::Record;
 using sim::Seq;
 using sim::Trace;
@@ -141,7 +139,7 @@ NodeSet addresses_in(const Trace& trace) {
 
 // Suggests a similar name or, if there is none, lists all kinds.
 std::string unknown_kind(const std::string& kind, const std::vector<std::string_view>& names) {
-    const std::string hint = scenarios::did_you_mean(kind, names);
+    const std::string hint = did_you_mean(kind, names);
     return fmt::format(
         "the trace has no event kind '{}'{}", kind,
         hint.empty() ? fmt::format("; its kinds are {}", fmt::join(names, " ")) : hint);
@@ -204,4 +202,4 @@ std::vector<Diagnostic> filter_errors(const Trace& trace, const EventFilter& fil
     return errors;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -12,9 +12,7 @@
 #include "sim/base/time.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
-
-using scenarios::EventFormatter;
+namespace whitewater::scenarios {
 
 struct EventFilter {
     // `summary` has role changes, faults, crashes, and steps. `standard` leaves out timers, disk
@@ -48,4 +46,4 @@ std::vector<bool> selected_events(const sim::Trace& trace, const EventFilter& fi
 std::vector<Diagnostic> filter_errors(const sim::Trace& trace, const EventFilter& filter,
                                       const std::string& file);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -6,12 +6,12 @@
 #include <string_view>
 
 #include "scenarios/explain/events/diagram.hpp"
-#include "sim/trace/trace.hpp"
+#include "scenarios/export/event_filter.hpp"
 #include "sim/trace/files/json.hpp"
 #include "sim/trace/files/json_text.hpp"
-#include "scenarios/export/event_filter.hpp"
+#include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using TextOut = sim::TextOut;
 
@@ -39,8 +39,6 @@ extern const std::string_view shiviz_expression;
 // losses. Counters show the last, durable, committed, and applied entry of each log.
 void write_perfetto(const sim::Trace& trace, const EventFilter& filter, const TextOut& out);
 
-using scenarios::MermaidSize;
-
 // Writes a sequence diagram of the selected events, with an arrow for each message when it arrives
 // or is lost, and a note for each other event. If they don't all fit, the diagram shows the first
 // ones. If the filter selects everything, it shows the last ones before the failure or the end of
@@ -54,4 +52,4 @@ std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
 std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::string& file,
                                         const TextOut& out);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

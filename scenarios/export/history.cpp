@@ -3,16 +3,14 @@
 
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/export/export.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
-#include "scenarios/export/export.hpp"
-#include "tools/whitewater/support/files.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
-using kv::OperationKind;
 using kv::TraceKind;
 using sim::Record;
 
@@ -26,17 +24,18 @@ void begin_history_line(const Record& event, const char* what, std::string& out)
 
 // Appends the line for the call of an operation. Returns what is wrong with the event, or "".
 std::string append_call(const Record& event, std::string_view text, std::string& out) {
-    // These are in the order of OperationKind, whose last value is `cas`.
+    // These are in the order of kv::OperationKind, whose last value is `cas`.
     constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
     const auto request = kv::parse_request(text);
     if (!request || !is_client(event.node))
         return fmt::format("does not call an operation: '{}'", printable(utf8_prefix(text, 80)));
     begin_history_line(event, "invoke", out);
-    out += fmt::format(R"(,"f":"{}","k":{})", name_in<OperationKind::cas>(functions, request->kind),
+    out += fmt::format(R"(,"f":"{}","k":{})",
+                       name_in<kv::OperationKind::cas>(functions, request->kind),
                        json_string(request->key));
-    if (request->kind == OperationKind::put || request->kind == OperationKind::append)
+    if (request->kind == kv::OperationKind::put || request->kind == kv::OperationKind::append)
         out += R"(,"v":)" + json_string(request->argument);
-    if (request->kind == OperationKind::cas)
+    if (request->kind == kv::OperationKind::cas)
         out += fmt::format(R"(,"v":[{},{}])", json_string(request->expected),
                            json_string(request->argument));
     out += "}\n";
@@ -91,4 +90,4 @@ std::optional<Diagnostic> write_history(const sim::Trace& trace, const std::stri
     return std::nullopt;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -1,16 +1,16 @@
 // Writes the events that a filter selects as a sequence diagram.
 #include "scenarios/export/export.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 std::size_t write_mermaid(const sim::Trace& trace, const EventFilter& filter,
                           const MermaidSize& size, const TextOut& out) {
-    const scenarios::DiagramContent content{selected_events(trace, filter, EventFormatter(trace)),
-                                            filter.selects_everything()};
+    const DiagramContent content{selected_events(trace, filter, EventFormatter(trace)),
+                                 filter.selects_everything()};
     std::string text;
     const std::size_t left_out = draw_diagram(trace, content, size, text);
     out(text);
     return left_out;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

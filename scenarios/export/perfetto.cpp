@@ -7,15 +7,14 @@
 #include <tuple>
 #include <vector>
 
-#include "scenarios/explain/file_words.hpp"
 #include "kv/cluster/observers/membership.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/explain/file_words.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/export/perfetto_events.hpp"
+#include "sim/base/printable.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
-using scenarios::word_in;
 using sim::Fact;
 using sim::Kind;
 using sim::Record;
@@ -201,9 +200,8 @@ using Arrow = std::pair<sim::Seq, sim::Seq>;
 std::vector<Arrow> arrows_in(const Trace& trace, const std::vector<bool>& wanted) {
     std::vector<Arrow> arrows;
     for (const Record& end : trace.records)
-        if (scenarios::ends_message(end) && end.msg != 0 && end.msg < end.seq &&
-            wanted[end.seq - 1] && wanted[end.msg - 1] &&
-            trace.records[end.msg - 1].kind == Kind::send)
+        if (ends_message(end) && end.msg != 0 && end.msg < end.seq && wanted[end.seq - 1] &&
+            wanted[end.msg - 1] && trace.records[end.msg - 1].kind == Kind::send)
             arrows.emplace_back(end.msg, end.seq);
     std::sort(arrows.begin(), arrows.end());
     return arrows;
@@ -233,7 +231,7 @@ void write_event(const Record& record, const EventFormatter& formatter,
         if (c == ' ' || c == '"' || c == '\\' || static_cast<unsigned char>(c) < 0x20) c = '_';
     const PerfettoLabel label{formatter.describe_at_node(record), kind,
                               args_of(record, formatter.describe(record))};
-    if (record.kind != Kind::send && !scenarios::ends_message(record)) {
+    if (record.kind != Kind::send && !ends_message(record)) {
         using enum PerfettoEvents::Scope;
         const Track own_track = record.kind == Kind::disk_write || record.kind == Kind::file_call
                                     ? Track::disk
@@ -304,4 +302,4 @@ void write_perfetto(const Trace& trace, const EventFilter& filter, const TextOut
     buffer.text() += "\n]}\n";
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -5,10 +5,10 @@
 #include <string>
 #include <string_view>
 
-#include "sim/trace/files/json_text.hpp"
 #include "scenarios/export/text_buffer.hpp"
+#include "sim/trace/files/json_text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 // The tracks of a node or client. Syncs and operations can overlap, so they use as many tracks as
 // they need, from `lanes` on.
@@ -92,4 +92,4 @@ class PerfettoEvents {
     bool has_any_ = false;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

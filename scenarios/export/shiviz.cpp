@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/printable.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/export/text_buffer.hpp"
-#include "tools/whitewater/support/output/text_lines.hpp"
+#include "sim/base/printable.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using sim::Record;
 using sim::Seq;
@@ -115,4 +115,4 @@ void write_shiviz(const Trace& trace, const EventFilter& filter, const TextOut& 
     });
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -9,7 +9,7 @@
 
 #include "sim/trace/files/json.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 class TextBuffer {
   public:
@@ -37,4 +37,4 @@ class TextBuffer {
     std::string text_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

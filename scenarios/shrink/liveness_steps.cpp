@@ -9,7 +9,7 @@
 #include "kv/cluster/workload.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
 

@@ -11,7 +11,7 @@
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/steps/step_sequence.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
 

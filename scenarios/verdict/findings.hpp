@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include <array>
 #include "kv/linearizability/checker.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/invariants/safety/findings.hpp"
@@ -62,5 +63,12 @@ void mark_as_after_recovery(Finding& finding);
 
 // Returns the finding with the present time and the latest event of the world.
 Finding found_now(Finding finding, sim::World& world);
+
+// The IDs of the liveness phase's findings.
+inline constexpr std::array<std::string_view, 7> recovery_ids{
+    "recovery.refused_files", "recovery.no_leader_in_change",
+    "recovery.no_leader",     "recovery.no_service",
+    "recovery.no_reads",      "recovery.open_request",
+    "recovery.no_convergence"};
 
 }  // namespace whitewater::scenarios

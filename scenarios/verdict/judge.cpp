@@ -1,4 +1,5 @@
-// Decides which findings fail a run, by the table in raft/invariants/judge and the list of known findings.
+// Decides which findings fail a run, by the table in raft/invariants/judge and the list of known
+// findings.
 #include "scenarios/verdict/judge.hpp"
 
 #include <fmt/format.h>
@@ -8,9 +9,7 @@
 
 #include "raft/invariants/safety/follows.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
-#include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -161,11 +160,6 @@ void add_violations(const raft::Findings& violations, RunResult& result) {
         result.excused.push_back(
             {finding_of(excused.violation), excused.word, excused.is_consequence});
     result.known = violations.ignored();
-}
-
-Judge judge_for(const RunOptions& options) {
-    return {options.known, options.lightest_failure(), options.strict,
-            options.guest == nullptr ? raft::Traits{} : options.guest->adapter().traits()};
 }
 
 // Adds a finding to the result in the way that the judge's table rules for its ID and facts.

@@ -1,19 +1,27 @@
-// Turns what the observers of a run have found into its verdict, by the table in raft/invariants/judge.
+// Turns what the observers of a run have found into its verdict, by the table in
+// raft/invariants/judge.
 #pragma once
 
 #include <functional>
 #include <set>
 #include <string>
 
+#include "kv/cluster/cluster.hpp"
 #include "raft/invariants/judge/table.hpp"
 #include "raft/invariants/safety/safety.hpp"
-#include "scenarios/run/liveness/recovery_limit.hpp"
-#include "scenarios/run/run.hpp"
+#include "scenarios/verdict/run_result.hpp"
 
 namespace whitewater::scenarios {
 
 // A function that returns the --known entry which explains an effect, such as a stall, or "".
 using KnownCauseLookup = std::function<std::string(raft::Symptom)>;
+
+// How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a
+// stall if the Raft may back off.
+enum class Patience : std::uint8_t {
+    usual,     // for a Raft that retries at each heartbeat and election timeout, as ours does
+    generous,  // for one that may back off
+};
 
 // Decides which findings fail a run. It keeps no state besides these four settings.
 struct Judge {
@@ -50,8 +58,6 @@ struct Judge {
     // liveness phase is known. If the phase then fails in that way, the timeout follows from it.
     bool suspects_known_stall(const Finding& timeout, const raft::SafetyChecker& safety) const;
 };
-
-Judge judge_for(const RunOptions& options);
 
 // Adds the safety checkers' findings to the result. They have already decided which ones count.
 void add_violations(const raft::Findings& violations, RunResult& result);

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "scenarios/verdict/judge.hpp"
-#include "scenarios/run/run.hpp"
+#include "scenarios/verdict/run_result.hpp"
 
 namespace whitewater::scenarios {
 

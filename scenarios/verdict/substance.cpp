@@ -6,9 +6,8 @@
 
 #include <vector>
 
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/observers/feature_watch.hpp"
 #include "scenarios/verdict/excuses.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

@@ -7,9 +7,33 @@
 #include <set>
 #include <string>
 
+#include <array>
+#include <string_view>
 #include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::scenarios {
+
+// A feature that makes a search vacuous if many runs ask for it, and it never works.
+struct WatchedFeature {
+    std::string_view name;     // used in IDs and saved results, so it never changes
+    std::string_view flag;     // the flag in whitewater.h that declares the feature
+    std::string_view missing;  // the evidence that is missing if it never worked
+};
+
+inline constexpr std::array watched_features = {
+    WatchedFeature{"reads", "WW_SUPPORTS_READS", "no server called serve_read()"},
+    WatchedFeature{"leases", "WW_SUPPORTS_LEASES",
+                   "no server reported ww_status.lease_end_us or served a read at once"},
+    WatchedFeature{"snapshots", "WW_SUPPORTS_SNAPSHOTS",
+                   "no server saved a snapshot; if the library decides when to take one, lower its "
+                   "threshold to 100 entries"},
+    WatchedFeature{"membership", "WW_SUPPORTS_MEMBERSHIP", "ww_status.members never changed"},
+    WatchedFeature{"learners", "WW_SUPPORTS_LEARNERS", "ww_status.members never got a new learner"},
+    WatchedFeature{"joint_consensus", "WW_SUPPORTS_JOINT_CONSENSUS",
+                   "ww_status.members was never joint"},
+    WatchedFeature{"transfers", "WW_SUPPORTS_TRANSFER",
+                   "no successor won an election that it began before its timeout"},
+};
 
 // A search fails as vacuous if a declared feature never worked, although the runs that requested it
 // add up to this weight. A run weighs 5 without faults, 1 with random ones, and 0 with chosen ones.

@@ -8,7 +8,6 @@
 #include <set>
 
 #include "scenarios/verdict/judge.hpp"
-#include "scenarios/run/observers/own_files.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {

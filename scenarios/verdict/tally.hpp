@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/run.hpp"
+#include "scenarios/verdict/run_result.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "kv/cluster/observers/offline.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
 

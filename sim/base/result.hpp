@@ -59,4 +59,9 @@ class [[nodiscard]] Result {
     std::variant<T, std::vector<Diagnostic>> state_;
 };
 
+// Returns a mistake in an option, or in a file as a whole.
+inline Diagnostic about(const std::string& place, std::string message) {
+    return {{place, 0, 0, 1}, std::move(message), ""};
+}
+
 }  // namespace whitewater

@@ -11,8 +11,8 @@
 #include "sim/base/time.hpp"
 #include "sim/disk/file_image.hpp"
 #include "sim/faults/fault.hpp"
+#include "sim/machine/settings.hpp"
 #include "sim/network/repeat_counter.hpp"
-#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/overloaded.hpp"
 
 namespace whitewater::sim {
 
@@ -48,15 +48,14 @@ std::string to_text(const Fault& fault, const std::vector<std::string>& message_
     return std::visit(Printer{message_kinds}, fault);
 }
 
-std::string damage_words(const Record& event, std::string_view path) {
-    const FileDamage::Kind kind{event.label};
-    const std::string file = printable(path);
-    if (kind == FileDamage::Kind::bit)
-        return fmt::format("bit {} of byte {} of '{}' flipped", event.b, event.a, file);
-    if (kind == FileDamage::Kind::end)
-        return fmt::format("'{}' lost its end, the bytes {} to {}", file, event.a,
-                           event.a + event.b - 1);
-    return fmt::format("the file '{}' vanished", file);
+const FaultRow& row_of(const Fault& fault) {
+    return *std::visit(Overloaded{
+                           [](const Partition&) { return &fault_rows[partition_label]; },
+                           [](const Heal&) { return &fault_rows[heal_label]; },
+                           [](const Release&) { return &fault_rows[release_label]; },
+                           [](const auto& on) { return &whitewater::row_of(on.fault); },
+                       },
+                       fault);
 }
 
 }  // namespace whitewater::sim

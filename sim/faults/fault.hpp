@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
-#include "sim/trace/trace.hpp"
+#include "sim/base/time.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::sim {
 
@@ -76,29 +76,15 @@ struct FileDamage {
     std::string words;  // from damage_words()
 };
 
-// Describes an event file_damaged: "bit 3 of byte 812 of 'log' flipped".
-std::string damage_words(const Record& event, std::string_view path);
-
 // Returns the fault as a scenario step that names its nodes, such as "partition n1 n2 | n3".
 // `message_kinds` are the names of the message kinds, by number.
 std::string to_text(const Fault& fault, const std::vector<std::string>& message_kinds);
 
+// The labels in `fault_rows` of the faults that only this file defines.
+inline constexpr std::uint8_t partition_label = 1;
+inline constexpr std::uint8_t heal_label = 2;
+inline constexpr std::uint8_t release_label = 3;
+
 const FaultRow& row_of(const Fault& fault);
-// Returns the row that the label of a fault_on or fault_off names, or "other" if it is unknown.
-const FaultRow& row_of(const Record& event);
-
-// Records `event`, a fault_on or fault_off, with the label, details, and text of the fault.
-Seq record_fault(Timeline& timeline, Record event, const Fault& fault,
-                 const std::vector<std::string>& message_kinds = {});
-
-// Returns the fault of a fault_on or fault_off. Returns nullopt for other events, and for a fault
-// that this version doesn't know. The result lacks a pattern of files, and the size of a lost end.
-std::optional<Fault> fault_of(const Record& event, Details details);
-inline std::optional<Fault> fault_of(const Trace& trace, Seq seq) {
-    return fault_of(trace.records[seq - 1], trace.details_of(seq));
-}
-
-// Returns the fault of an event as a scenario step, or its text if this version doesn't know it.
-std::string fault_as_step(const Trace& trace, Seq seq);
 
 }  // namespace whitewater::sim

@@ -12,10 +12,10 @@
 #include "sim/base/prng.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/fault.hpp"
-#include "sim/network/repeat_counter.hpp"
 #include "sim/machine/process.hpp"
+#include "sim/machine/settings.hpp"
+#include "sim/network/repeat_counter.hpp"
 #include "sim/trace/trace.hpp"
-#include "sim/world/world.hpp"
 
 namespace whitewater::sim {
 

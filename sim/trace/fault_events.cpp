@@ -1,16 +1,16 @@
 // Converts between a fault and the label and details of its events.
+#include "sim/trace/fault_events.hpp"
+
+#include <fmt/format.h>
+
 #include "sim/base/overloaded.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/base/printable.hpp"
 
 namespace whitewater::sim {
 
 namespace {
 
 using enum DetailKey;
-
-constexpr std::uint8_t partition_label = 1;
-constexpr std::uint8_t heal_label = 2;
-constexpr std::uint8_t release_label = 3;
 
 // A visitor that adds the parameters of a fault to a list of details.
 struct FaultToDetails {
@@ -88,16 +88,6 @@ struct FaultFromDetails {
 
 }  // namespace
 
-const FaultRow& row_of(const Fault& fault) {
-    return *std::visit(Overloaded{
-                           [](const Partition&) { return &fault_rows[partition_label]; },
-                           [](const Heal&) { return &fault_rows[heal_label]; },
-                           [](const Release&) { return &fault_rows[release_label]; },
-                           [](const auto& on) { return &whitewater::row_of(on.fault); },
-                       },
-                       fault);
-}
-
 const FaultRow& row_of(const Record& event) {
     return fault_rows[event.label < fault_rows.size() ? event.label : 0];
 }
@@ -139,6 +129,17 @@ std::string fault_as_step(const Trace& trace, Seq seq) {
     for (const Schema::LabelList& list : trace.schema.labels)
         if (fault && list.name == "message") return to_text(*fault, list.words);
     return std::string(trace.text_of(seq));
+}
+
+std::string damage_words(const Record& event, std::string_view path) {
+    const FileDamage::Kind kind{event.label};
+    const std::string file = printable(path);
+    if (kind == FileDamage::Kind::bit)
+        return fmt::format("bit {} of byte {} of '{}' flipped", event.b, event.a, file);
+    if (kind == FileDamage::Kind::end)
+        return fmt::format("'{}' lost its end, the bytes {} to {}", file, event.a,
+                           event.a + event.b - 1);
+    return fmt::format("the file '{}' vanished", file);
 }
 
 }  // namespace whitewater::sim

@@ -6,7 +6,6 @@
 #include <charconv>
 
 #include "sim/base/utf8.hpp"
-#include "sim/trace/files/invariants.hpp"
 
 namespace whitewater::sim {
 

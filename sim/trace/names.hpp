@@ -91,4 +91,9 @@ inline std::string_view name_of(Kind kind, const Schema& schema) {
     return {};
 }
 
+// Returns whether `id` is nobody, n1..n63, or c1..c63.
+constexpr bool is_address(NodeId id) {
+    return id == nobody || is_node(id) || (is_client(id) && id.value <= 64 + max_clients);
+}
+
 }  // namespace whitewater::sim

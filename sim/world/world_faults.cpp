@@ -1,4 +1,5 @@
 // Injects faults and ends them.
+#include "sim/trace/fault_events.hpp"
 #include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {

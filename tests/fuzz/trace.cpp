@@ -2,9 +2,10 @@
 // can read.
 #include <nlohmann/json.hpp>
 
-#include "scenarios/explain/explanation.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/export/export.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/chunk.hpp"
@@ -14,7 +15,6 @@
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/fuzz/trace_checksums.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
-#include "scenarios/export/export.hpp"
 #include "tools/whitewater/traces/show.hpp"
 
 namespace whitewater::fuzz {
@@ -77,20 +77,20 @@ void show(const sim::Trace& trace) {
 
 void check_exports(const sim::Trace& trace) {
     std::string text;
-    const tools::TextOut out = [&](std::string_view piece) { text += piece; };
-    tools::EventFilter filter;
+    const scenarios::TextOut out = [&](std::string_view piece) { text += piece; };
+    scenarios::EventFilter filter;
     filter.with_arrivals = true;
     for (const auto detail :
-         {tools::EventFilter::Detail::standard, tools::EventFilter::Detail::everything}) {
+         {scenarios::EventFilter::Detail::standard, scenarios::EventFilter::Detail::everything}) {
         filter.detail = detail;
-        tools::write_shiviz(trace, filter, out);
-        tools::write_mermaid(trace, filter, {}, out);
+        scenarios::write_shiviz(trace, filter, out);
+        scenarios::write_mermaid(trace, filter, {}, out);
         text.clear();
-        tools::write_perfetto(trace, filter, out);
+        scenarios::write_perfetto(trace, filter, out);
         CHECK(nlohmann::json::accept(text), "this is not JSON:\n{}", text);
     }
     text.clear();
-    if (const auto refused = tools::write_history(trace, file, out))
+    if (const auto refused = scenarios::write_history(trace, file, out))
         CHECK(text.empty(), "{} was written before it was refused", text);
 }
 

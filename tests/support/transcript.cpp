@@ -7,6 +7,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "sim/base/lines.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::testing {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "tools/server/report/log.hpp"
 
 namespace whitewater::server {

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/history/key_history.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

@@ -4,8 +4,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/history/key_history.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

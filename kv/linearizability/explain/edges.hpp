@@ -1,7 +1,7 @@
 // Explains why operations can't be ordered: which must come before which.
 #pragma once
 
-#include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

@@ -1,8 +1,8 @@
 // Explains why a key has no linearization, in one sentence and by a few operations.
 #pragma once
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/explain/reduction.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/history/history.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <array>
 
-#include "tools/importers/histories/formats.hpp"
-
 namespace whitewater::linearizability {
 
 bool is_known_operation(std::string_view f) {

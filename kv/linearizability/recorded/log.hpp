@@ -204,4 +204,7 @@ Result<Log> read_logs_together(std::vector<NamedText> files,
 // Reads the files of one report of etcd's robustness tests. Each has the operations of one client.
 Result<Log> read_etcd_report(const std::vector<NamedText>& files);
 
+// Returns "a.edn" or "a.edn and 2 other files".
+std::string name_of_files(const std::vector<NamedText>& files);
+
 }  // namespace whitewater::linearizability

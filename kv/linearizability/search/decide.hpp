@@ -1,8 +1,8 @@
 // Decides whether one key has a linearization: by ordering blocks if possible, otherwise by search.
 #pragma once
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/history/key_history.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 #include "kv/linearizability/search/configuration.hpp"
 
 namespace whitewater::linearizability {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "kv/store/command.hpp"
-#include "scenarios/explain/file_words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/file_words.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios::duties {
 

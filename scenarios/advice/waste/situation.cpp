@@ -1,9 +1,9 @@
 // Follows the roles of the servers, and decides when the cluster is healthy.
 #include <utility>
 
-#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/advice/waste/meters.hpp"
-#include "sim/faults/fault.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios::meters {
 

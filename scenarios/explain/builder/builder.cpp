@@ -4,8 +4,9 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/explain/builder/parts.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/builder/parts.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

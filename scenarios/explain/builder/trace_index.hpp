@@ -8,11 +8,11 @@
 #include <variant>
 #include <vector>
 
-#include "scenarios/explain/claims/claim.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/server_view.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "sim/faults/fault.hpp"
+#include "scenarios/explain/claims/claim.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {

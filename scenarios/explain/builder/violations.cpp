@@ -6,6 +6,7 @@
 
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/builder/parts.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

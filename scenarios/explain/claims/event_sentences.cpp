@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/claims/sentences.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "sim/faults/fault.hpp"
+#include "scenarios/explain/claims/sentences.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/explain/stalls/decisions.hpp"
 #include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -2,8 +2,9 @@
 #include <map>
 #include <utility>
 
-#include "scenarios/explain/stalls/decisions.hpp"
 #include "scenarios/explain/claims/requests.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -3,9 +3,10 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/explain/verify/claim_checker.hpp"
 #include "scenarios/explain/claims/links.hpp"
 #include "scenarios/explain/claims/requests.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 

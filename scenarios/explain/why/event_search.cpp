@@ -3,7 +3,7 @@
 
 #include "kv/store/trace_schema.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using kv::TraceKind;
 using sim::Record;
@@ -80,4 +80,4 @@ NodeSet EventSearch::peers_of(NodeId node, EventSpan span) const {
     return peers;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -6,7 +6,7 @@
 #include "raft/interface/types.hpp"
 #include "sim/trace/trace.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 // The events from `first` to `last`, with both.
 struct EventSpan {
@@ -51,4 +51,4 @@ class EventSearch {
     const sim::Trace& trace_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

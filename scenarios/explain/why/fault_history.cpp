@@ -3,12 +3,12 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/explain/claims/links.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/claims/links.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using sim::Record;
 using sim::Seq;
@@ -27,7 +27,7 @@ FaultHistory::FaultHistory(const sim::Trace& trace) : trace_(trace) {
         }
         if (record.kind == sim::Kind::fault_off && position_by_ordinal.contains(record.a))
             faults_[position_by_ordinal[record.a]].last = record.seq;
-        if (!scenarios::ends_message(record)) continue;
+        if (!ends_message(record)) continue;
         // A duplicate may arrive although the original was lost.
         Seq& ending = endings_[record.msg];
         if (ending == 0 || event(ending).kind == sim::Kind::drop) ending = record.seq;
@@ -174,4 +174,4 @@ std::string FaultHistory::name_with_line(Seq seq) const {
     return fmt::format("'{}' (line {})", trace_.text_of(step), line);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

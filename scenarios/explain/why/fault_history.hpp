@@ -8,7 +8,7 @@
 
 #include "scenarios/explain/why/event_search.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 // The reason why a message has not arrived as usual.
 struct Hindrance {
@@ -53,4 +53,4 @@ class FaultHistory {
     std::map<sim::Seq, sim::Seq> endings_;  // of messages: the first delivery, or else a drop
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

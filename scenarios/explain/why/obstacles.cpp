@@ -7,9 +7,9 @@
 
 #include "kv/cluster/observers/phrases.hpp"
 #include "raft/interface/consensus.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using sim::Record;
 using sim::Seq;
@@ -162,4 +162,4 @@ std::string Obstacles::sentence_on_messages(const Obstacle& obstacle) const {
     return fmt::format("{} {} {}", faults_.name_with_line(fault), verb, messages);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

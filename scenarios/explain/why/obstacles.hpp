@@ -5,8 +5,9 @@
 
 #include "scenarios/explain/why/fault_history.hpp"
 #include "scenarios/explain/why/reasons.hpp"
+#include "sim/trace/fault_events.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 class Obstacles {
   public:
@@ -41,4 +42,4 @@ class Obstacles {
     std::vector<Obstacle> obstacles_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

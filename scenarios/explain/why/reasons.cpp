@@ -5,18 +5,17 @@
 
 #include <algorithm>
 
-#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/why/obstacles.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 using kv::TraceKind;
-using raft::MessageKind;
 using sim::Record;
 using sim::Seq;
 
@@ -24,9 +23,9 @@ namespace {
 
 // Another Raft may not say what its messages are.
 bool may_be_heartbeat(const Record& message) {
-    const MessageKind kind{message.label};
-    return kind == MessageKind::append_entries || kind == MessageKind::install_snapshot ||
-           kind == MessageKind::other;
+    const raft::MessageKind kind{message.label};
+    return kind == raft::MessageKind::append_entries ||
+           kind == raft::MessageKind::install_snapshot || kind == raft::MessageKind::other;
 }
 
 EventTest heartbeats_between(NodeId leader, NodeId follower) {
@@ -85,7 +84,7 @@ class ReasonFinder {
   public:
     explicit ReasonFinder(const sim::Trace& trace)
         : trace_(trace),
-          formatter_(trace, scenarios::EventFormatter::Wording::sentences),
+          formatter_(trace, EventFormatter::Wording::sentences),
           search_(trace),
           faults_(trace),
           obstacles_(trace, faults_) {}
@@ -230,7 +229,7 @@ class ReasonFinder {
     void add_orders(EventSpan span, const Record& start) {
         const Record* input = search_.last_in(span, [&start](const Record& event) {
             const bool is_order = event.kind == sim::Kind::deliver && event.node == start.node &&
-                                  MessageKind{event.label} == MessageKind::timeout_now;
+                                  raft::MessageKind{event.label} == raft::MessageKind::timeout_now;
             return is_order || (event.seq < start.seq && event.node == start.node &&
                                 has_kind(event, TraceKind::role_changed));
         });
@@ -388,7 +387,7 @@ class ReasonFinder {
     }
 
     const sim::Trace& trace_;
-    scenarios::EventFormatter formatter_;
+    EventFormatter formatter_;
     EventSearch search_;
     FaultHistory faults_;
     Obstacles obstacles_;
@@ -402,4 +401,4 @@ Reasons reasons_for(const sim::Trace& trace, Seq event) {
     return ReasonFinder(trace).explain(trace.records[event - 1]);
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

@@ -6,11 +6,11 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/invariants/safety/names.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/subcase.hpp"
-#include "scenarios/report/result/run_report.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 namespace {
 
@@ -18,19 +18,19 @@ using OrderedJson = nlohmann::ordered_json;
 
 // Adds the "title" and the "severity" of the violated check. Both are empty if the finding is no
 // violation.
-void add_check(const scenarios::Finding& finding, OrderedJson& json) {
+void add_check(const Finding& finding, OrderedJson& json) {
     const auto check = raft::check_named(finding.name);
-    const bool is_violation = check && finding.verdict != scenarios::Verdict::undecided;
+    const bool is_violation = check && finding.verdict != Verdict::undecided;
     json["title"] = is_violation ? headline_of(*check, finding) : "";
-    if (finding.id == scenarios::failed_property) json["title"] = "A property of the test failed";
+    if (finding.id == failed_property) json["title"] = "A property of the test failed";
     const char* severity = "";
     if (is_violation) severity = is_property(*check) ? "property" : "rule";
     json["severity"] = severity;
 }
 
-OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
+OrderedJson opening_json(const ShortExplanation& opening) {
     OrderedJson evidence = OrderedJson::array();
-    for (const scenarios::ShortExplanation::Event& event : opening.events)
+    for (const ShortExplanation::Event& event : opening.events)
         evidence.push_back(event.record.seq);
     return {{"loss", fmt::to_string(fmt::join(opening.losses, " "))},
             {"heading", opening.heading},
@@ -41,11 +41,11 @@ OrderedJson opening_json(const scenarios::ShortExplanation& opening) {
 
 // Returns one step of the explanation, with the events, entries, and servers that the page
 // highlights for it. A step that violates a check gets a title, from the finding at the same event.
-OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Finding>& findings) {
+OrderedJson step_json(const kv::Sentence& step, const std::vector<Finding>& findings) {
     // The title depends on the ID and the subcase, which only the finding has. The first of a
     // step's events is its own, and the others support it.
-    scenarios::Finding violation;
-    for (const scenarios::Finding& finding : findings)
+    Finding violation;
+    for (const Finding& finding : findings)
         if (finding.name == step.check && finding.event == step.events.front()) violation = finding;
     const auto check = raft::check_named(step.check);
     OrderedJson json = {{"title", check ? headline_of(*check, violation) : ""},
@@ -63,9 +63,9 @@ OrderedJson step_json(const kv::Sentence& step, const std::vector<scenarios::Fin
 
 }  // namespace
 
-ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trace& trace,
+ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
                        const kv::Explanation& explanation) {
-    const auto verdict = findings.empty() ? scenarios::Verdict{} : findings.front().verdict;
+    const auto verdict = findings.empty() ? Verdict{} : findings.front().verdict;
     ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
     if (report.findings.empty()) return report;
     report.opening = short_explanation(report.findings, trace, explanation);
@@ -78,9 +78,9 @@ std::string report_json(const ReplayReport& report) {
     OrderedJson json;
     json["verdict"] = name_of(report.verdict);
     json["exit"] = exit_code(report.verdict);
-    json["findings"] = scenarios::findings_json(report.findings);
+    json["findings"] = findings_json(report.findings);
     for (std::size_t i = 0; i < report.findings.size(); ++i) {
-        const scenarios::Finding& finding = report.findings[i];
+        const Finding& finding = report.findings[i];
         OrderedJson& shown = json["findings"][i];
         shown["summary"] = finding.summary.empty() ? finding.sentence : finding.summary;
         add_check(finding, shown);
@@ -102,4 +102,4 @@ std::string report_json(const ReplayReport& report) {
     return text;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

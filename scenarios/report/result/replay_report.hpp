@@ -8,21 +8,21 @@
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::scenarios {
 
 // The content of the page in addition to the trace.
 struct ReplayReport {
-    scenarios::Verdict verdict{};
-    std::vector<scenarios::Finding> findings;  // the first one determines the verdict
+    Verdict verdict{};
+    std::vector<Finding> findings;  // the first one determines the verdict
     // The steps of the guided tour, which jumps to the first event of each. May be empty.
     std::vector<kv::Sentence> explanation;
     std::string reproduction;  // a command line; may be empty
     sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
-    scenarios::ShortExplanation opening{};
+    ShortExplanation opening{};
 };
 
 // REQUIRES: the findings are ranked.
-ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trace& trace,
+ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
                        const kv::Explanation& explanation);
 
 // Returns the report as the page reads it: one line of ASCII JSON with "<" escaped. Keys: `verdict`
@@ -32,4 +32,4 @@ ReplayReport report_of(std::vector<scenarios::Finding> findings, const sim::Trac
 // `reproduction`.
 std::string report_json(const ReplayReport& report);
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::scenarios

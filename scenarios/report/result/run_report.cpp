@@ -11,12 +11,13 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/hints/failed_step.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/verdict/crash.hpp"
-#include "scenarios/run/observers/stacks.hpp"
-#include "scenarios/verdict/void_checks.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/loss.hpp"
+#include "scenarios/report/saved/saved_json.hpp"
+#include "scenarios/run/observers/stacks.hpp"
+#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/subcase.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/printable.hpp"
 
 namespace whitewater::scenarios {
@@ -233,7 +234,6 @@ std::string failure_lines_with(const Scenario& scenario, const RunResult& result
 
 std::string to_json(const Scenario& scenario, const RunResult& result, const std::string& version,
                     const kv::Explanation* explanation) {
-    using Json = nlohmann::ordered_json;
     Json line;
     line["scenario"] = scenario.source.file;
     line["seed"] = result.seed;
@@ -276,7 +276,6 @@ std::string json_line(const nlohmann::ordered_json& json) {
 }
 
 nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
-    using Json = nlohmann::ordered_json;
     Json list = Json::array();
     for (const Finding& finding : findings) {
         Json json = {{"verdict", name_of(finding.verdict)},

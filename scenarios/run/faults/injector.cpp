@@ -8,7 +8,7 @@
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/chaos/choose_nodes.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
 

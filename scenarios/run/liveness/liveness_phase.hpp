@@ -10,20 +10,13 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/run/liveness/recovery_clients.hpp"
 #include "scenarios/run/liveness/recovery_limit.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/run/faults/administrator.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
-
-// The IDs of the phase's findings.
-inline constexpr std::array<std::string_view, 7> recovery_ids{
-    "recovery.refused_files", "recovery.no_leader_in_change",
-    "recovery.no_leader",     "recovery.no_service",
-    "recovery.no_reads",      "recovery.open_request",
-    "recovery.no_convergence"};
 
 // Heals the network, repairs clocks and disks, resumes paused servers, and restarts crashed ones.
 // With `liveness core`, only a random majority of each configuration in use keeps running, and the

@@ -9,19 +9,13 @@
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::scenarios {
 
 // The usual limit allows for at least this many attempts of a client, which loses a whole attempt
 // whenever it asks a server that stays down, or a message is lost.
 inline constexpr std::int64_t attempts_in_usual_limit = 40;
-
-// How much time a recovery gets. A slow recovery is only wasteful, so it must not be mistaken for a
-// stall if the Raft may back off.
-enum class Patience : std::uint8_t {
-    usual,     // for a Raft that retries at each heartbeat and election timeout, as ours does
-    generous,  // for one that may back off
-};
 
 // The deadline by which a cluster must have recovered, once all faults are repaired.
 //

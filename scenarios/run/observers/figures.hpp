@@ -3,7 +3,7 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
-#include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 
 namespace whitewater::scenarios {
 

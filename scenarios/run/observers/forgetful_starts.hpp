@@ -1,7 +1,7 @@
 // Tells in a result which servers returned with an empty or an older disk.
 #pragma once
 
-#include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 #include "sim/world/world.hpp"
 
 namespace whitewater::scenarios {

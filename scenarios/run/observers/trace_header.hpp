@@ -1,7 +1,7 @@
 // Notes in a trace what is needed to read it, and to repeat its run.
 #pragma once
 
-#include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {

@@ -2,6 +2,7 @@
 #include "scenarios/run/setup/run_options.hpp"
 
 #include <fmt/format.h>
+#include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {
 
@@ -43,6 +44,11 @@ RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
                                 "with --max-events, or shorten the scenario",
                                 max_events_, to_text(world.now())),
                     "events.too_many"};
+}
+
+Judge judge_for(const RunOptions& options) {
+    return {options.known, options.lightest_failure(), options.strict,
+            options.guest == nullptr ? raft::Traits{} : options.guest->adapter().traits()};
 }
 
 }  // namespace whitewater::scenarios

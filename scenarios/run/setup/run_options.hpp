@@ -1,11 +1,19 @@
-// The limits that end a run which would never end, or which would use up the memory.
+// The options of a run, and the limits that end one which would never end or use up the memory.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <string>
 
+#include <functional>
+#include <optional>
+#include <set>
+#include <vector>
+#include "kv/cluster/cluster.hpp"
+#include "kv/linearizability/checker.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/time.hpp"
+#include "sim/trace/trace.hpp"
 #include "sim/world/world.hpp"
 
 namespace whitewater::scenarios {
@@ -13,6 +21,52 @@ namespace whitewater::scenarios {
 // A run with a load needs about 50 bytes per event, and a run of this many events takes about half
 // a minute. That is enough for two hours of a busy cluster, or for three days of an idle one.
 inline constexpr std::uint64_t default_max_events = 100'000'000;
+
+class GuestRaft;
+
+// The death of the process in which a run took place.
+struct Abort {
+    std::uint64_t steps = 0;  // events that the world had completed
+    Finding finding;
+};
+
+struct RunOptions {
+    std::uint64_t seed = 1;
+    sim::Trace* trace = nullptr;  // if set, the run is recorded here
+    // If set, receives every event as it happens. `trace` then gets everything except the events.
+    sim::Sink* recording = nullptr;
+    // If set, the run ends exactly at this time, no matter whether the steps are over by then.
+    // It has no liveness phase and can't be vacuous. A longer run begins with the same events.
+    std::optional<Time> until;
+    std::set<FaultKind> inert;  // kinds of faults that do nothing, to test the vacuity check
+    // After this many events, the run ends undecided, unless a violation was found before.
+    std::uint64_t max_events = default_max_events;
+    linearizability::SearchBudget budget;
+    bool strict = false;  // also fail if the store broke real-time order without a client noticing
+    std::set<std::string> known;  // findings to ignore: IDs, names of checks, or old signatures
+    kv::ConsensusFactory consensus = kv::our_raft;
+    std::string raft;  // names the Raft under test: "libmine 1.4.0, 5f0c21ab"; empty: ours
+
+    // These callbacks may be empty.
+    std::function<bool()> is_interrupted;             // called from time to time
+    std::function<void(Time, std::uint64_t)> report;  // progress: simulated time, events so far
+    std::function<void(const kv::Cluster&)> watch;    // called after each event of the world
+
+    // The lightest kind of finding that fails the run. By default, that is advice for our own Raft,
+    // and a hazard for another one.
+    std::optional<raft::Gravity> fail_on{};
+    // If set, the run ends just before it would kill its process again, and has that finding.
+    std::optional<Abort> abort{};
+    // The declarations of another Raft, to which each scenario is fitted. Null: the Raft is ours.
+    const GuestRaft* guest = nullptr;
+    std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
+    bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
+    kv::ClusterObserver* observer = nullptr;
+
+    raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
+};
+
+Judge judge_for(const RunOptions& options);
 
 // Watches the progress of one run. All limits depend only on the simulation, never on the speed of
 // the machine.

@@ -7,7 +7,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "scenarios/triage/causes/ingredients.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {
 

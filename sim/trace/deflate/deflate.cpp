@@ -15,7 +15,7 @@ namespace {
 // For the trace of a busy cluster, level 1 took a third of the time of level 6, and the result was
 // 11% larger. zlib's level 6 took eight times as long, for 8% less space.
 constexpr int quick = 1;
-constexpr int stored = 0;
+constexpr int uncompressed = 0;
 
 Bytes deflated_at(ByteView bytes, int level) {
     const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
@@ -37,7 +37,8 @@ bool expands_too_much(std::uint64_t size, std::uint64_t compressed) {
 
 Bytes deflated(ByteView bytes) {
     Bytes result = deflated_at(bytes, quick);
-    return expands_too_much(bytes.size(), result.size()) ? deflated_at(bytes, stored) : result;
+    return expands_too_much(bytes.size(), result.size()) ? deflated_at(bytes, uncompressed)
+                                                         : result;
 }
 
 std::optional<Bytes> inflated(ByteView bytes, std::uint64_t size) {

@@ -27,9 +27,4 @@ std::optional<std::string> violated_invariant(const Trace& trace);
 bool is_within(const TraceFinding& finding, Seq last);
 std::optional<std::string> violated_in_file(const Trace& trace);
 
-// Returns whether `id` is nobody, n1..n63, or c1..c63.
-constexpr bool is_address(NodeId id) {
-    return id == nobody || is_node(id) || (is_client(id) && id.value <= 64 + max_clients);
-}
-
 }  // namespace whitewater::sim

@@ -7,6 +7,7 @@
 
 #include "sim/base/printable.hpp"
 #include "sim/disk/file_system/file_record.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "sim/world/world_state.hpp"
 
 namespace whitewater::sim {

@@ -3,7 +3,7 @@
 
 #include "raft/guest/own_files/promises.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "tests/scenarios/adapters/toy_store.hpp"
 
 namespace whitewater::scenarios::file_damage_test {

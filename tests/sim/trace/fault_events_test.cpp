@@ -1,7 +1,7 @@
 // The label and the details of a fault's event give the fault back.
 #include <gtest/gtest.h>
 
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::sim::fault_events_test {
 

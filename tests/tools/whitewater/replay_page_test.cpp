@@ -27,8 +27,8 @@ Bytes trace_with(const std::string& text) {
     return sim::to_binary(trace);
 }
 
-ReplayReport report_with(const std::string& text) {
-    ReplayReport report;
+scenarios::ReplayReport report_with(const std::string& text) {
+    scenarios::ReplayReport report;
     report.verdict = scenarios::Verdict::safety;
     scenarios::Finding finding;
     finding.verdict = scenarios::Verdict::safety;
@@ -73,7 +73,7 @@ TEST(ReplayPage, ContainsTheSimulatorEvenWithoutATrace) {
 }
 
 TEST(ReplayPage, ContainsTheReportAsJson) {
-    const auto json = nlohmann::json::parse(report_json(report_with("two leaders")));
+    const auto json = nlohmann::json::parse(scenarios::report_json(report_with("two leaders")));
     EXPECT_EQ(json["verdict"], "safety");
     EXPECT_EQ(json["exit"], 1);
     EXPECT_EQ(json["findings"][0]["name"], "election_safety");
@@ -90,7 +90,9 @@ TEST(ReplayPage, ContainsTheReportAsJson) {
 TEST(ReplayPage, NamesTheCauseOfTheExplanation) {
     kv::Explanation explanation;
     explanation.cause = 7;
-    EXPECT_EQ(nlohmann::json::parse(report_json(report_of({}, {}, explanation)))["cause"], 7);
+    EXPECT_EQ(nlohmann::json::parse(
+                  scenarios::report_json(scenarios::report_of({}, {}, explanation)))["cause"],
+              7);
 }
 
 TEST(ReplayPage, EscapesMarkupInTheTraceAndTheReport) {

@@ -21,9 +21,6 @@ std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
 // Returns true for a line of Jepsen's history.txt: a process, a type, and an operation.
 bool is_history_txt(std::string_view line);
 
-// Returns "a.edn" or "a.edn and 2 other files".
-std::string name_of_files(const std::vector<NamedText>& files);
-
 // Returns the parser's error, or leaves the last event out if the text ends within it.
 inline std::optional<Diagnostic> error_unless_cut_off(const DataParser& parser,
                                                       LogBuilder& builder) {

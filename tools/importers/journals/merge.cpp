@@ -7,7 +7,6 @@
 #include "kv/store/trace_schema.hpp"
 #include "sim/trace/files/invariants.hpp"
 #include "tools/importers/journals/translator.hpp"
-#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 

@@ -6,6 +6,7 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "sim/faults/kinds.hpp"
+#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::tools {
 

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <optional>
 
-#include "tools/whitewater/support/output/text_lines.hpp"
+#include "sim/base/lines.hpp"
 
 namespace whitewater::tools {
 

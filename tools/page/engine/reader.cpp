@@ -8,13 +8,13 @@
 #include <tuple>
 
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/why/reasons.hpp"
+#include "scenarios/export/export.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/numbers.hpp"
 #include "sim/trace/files/parts.hpp"
 #include "tools/page/engine/exchange.hpp"
-#include "scenarios/export/export.hpp"
-#include "scenarios/explain/why/reasons.hpp"
 
 namespace whitewater::live {
 
@@ -25,7 +25,7 @@ using scenarios::EventFormatter;
 struct OpenTrace {
     std::string file;
     std::unique_ptr<sim::TraceParts> parts;
-    std::optional<EventFormatter> formatter;
+    std::optional<scenarios::EventFormatter> formatter;
     sim::WidePositions positions;
     // The numbers too large for the page's columns, at their `positions`.
     std::vector<std::uint64_t> wide;
@@ -87,7 +87,7 @@ extern "C" PartTable whitewater_read() {
         current = std::make_unique<OpenTrace>();
         current->file = request();
         current->parts = sim::parts_of_binary(as_bytes(current->file), "trace");
-        current->formatter.emplace(read_next_part(), EventFormatter::Wording::sentences);
+        current->formatter.emplace(read_next_part(), scenarios::EventFormatter::Wording::sentences);
         return {header_json(current->parts->so_far())};
     });
 }
@@ -184,7 +184,7 @@ extern "C" PartTable whitewater_why(std::size_t seq) {
         if (!request().empty()) trace = trace_in(request());
         if (seq == 0 || seq > trace.records.size())
             throw std::runtime_error("the trace has no such event");
-        const tools::Reasons reasons = tools::reasons_for(trace, seq);
+        const scenarios::Reasons reasons = scenarios::reasons_for(trace, seq);
         Parts parts{std::to_string(reasons.omitted_faults)};
         for (const tools::Reason& reason : reasons.lines) {
             parts.push_back(std::to_string(reason.event));
@@ -201,13 +201,13 @@ extern "C" PartTable whitewater_export() {
         const sim::Trace trace = trace_in(current->file);
         Parts pieces;
         const auto out = [&](std::string_view piece) { pieces.emplace_back(piece); };
-        tools::EventFilter all_events;
-        all_events.detail = tools::EventFilter::Detail::everything;
+        scenarios::EventFilter all_events;
+        all_events.detail = scenarios::EventFilter::Detail::everything;
         if (request() == "perfetto")
-            tools::write_perfetto(trace, all_events, out);
+            scenarios::write_perfetto(trace, all_events, out);
         else if (request() == "shiviz")
-            tools::write_shiviz(trace, all_events, out);
-        else if (const auto error = tools::write_history(trace, "trace", out))
+            scenarios::write_shiviz(trace, all_events, out);
+        else if (const auto error = scenarios::write_history(trace, "trace", out))
             throw std::runtime_error(error->message);
         return pieces;
     });

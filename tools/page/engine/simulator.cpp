@@ -4,12 +4,12 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
+#include "scenarios/report/result/replay_report.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/run.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/page/engine/exchange.hpp"
-#include "tools/whitewater/traces/judge.hpp"
-#include "scenarios/report/result/replay_report.hpp"
 
 namespace whitewater::live {
 
@@ -35,20 +35,20 @@ std::string problems_json(const std::vector<Diagnostic>& errors) {
 // Runs the scenario with a trace. Returns the parts that the page expects: an empty list of
 // mistakes, the report as JSON, the fingerprint, and the binary trace.
 Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions options,
-               tools::ExplainMode mode) {
+               scenarios::ExplainMode mode) {
     sim::Trace trace;
     options.trace = &trace;
     const scenarios::RunResult result = scenarios::run(scenario, options);
     trace.version = WHITEWATER_VERSION;
     kv::Explanation explanation;
-    if (mode == tools::ExplainMode::with_explanation) {
-        const auto judged = tools::judge(trace, trace.scenario_file, mode);
+    if (mode == scenarios::ExplainMode::with_explanation) {
+        const auto judged = scenarios::judge(trace, trace.scenario_file, mode);
         // If the trace can't be judged, the report still has the run's own findings.
         if (judged) explanation = judged.value().explanation;
     }
-    tools::ReplayReport report = tools::report_of(result.findings, trace, explanation);
+    scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
-    Parts parts{"[]", report_json(report), fmt::format("{:016x}", result.fingerprint)};
+    Parts parts{"[]", scenarios::report_json(report), fmt::format("{:016x}", result.fingerprint)};
     parts.emplace_back(as_text(ByteView(to_binary(trace))));
     return parts;
 }
@@ -68,7 +68,7 @@ extern "C" PartTable whitewater_run(std::uint64_t seed, std::int64_t until, int 
         scenarios::RunOptions options;
         options.seed = seed;
         if (until >= 0) options.until = Time{until};
-        using enum tools::ExplainMode;
+        using enum scenarios::ExplainMode;
         return simulate(scenario.value(), options, explain != 0 ? with_explanation : findings_only);
     });
 }
@@ -77,10 +77,12 @@ extern "C" PartTable whitewater_run(std::uint64_t seed, std::int64_t until, int 
 extern "C" PartTable whitewater_judge() {
     return answer_of([]() -> Parts {
         const sim::Trace trace = trace_in(request());
-        const auto judged = tools::judge(trace, "trace", tools::ExplainMode::with_explanation);
+        const auto judged =
+            scenarios::judge(trace, "trace", scenarios::ExplainMode::with_explanation);
         if (!judged) throw std::runtime_error(judged.errors().front().message);
-        return {"[]", report_json(tools::report_of(findings_to_show(judged.value(), trace), trace,
-                                                   judged.value().explanation))};
+        return {"[]", scenarios::report_json(
+                          scenarios::report_of(scenarios::findings_to_show(judged.value(), trace),
+                                               trace, judged.value().explanation))};
     });
 }
 

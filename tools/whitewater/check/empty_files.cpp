@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "sim/base/lines.hpp"
 #include "tools/importers/histories/records.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

@@ -7,20 +7,20 @@
 #include <variant>
 
 #include "scenarios/language/quantity.hpp"
-#include "tools/whitewater/commands/commands.hpp"
+#include "tools/importers/server_logs/names.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/inputs.hpp"
 #include "tools/whitewater/check/traces/check.hpp"
-#include "tools/importers/server_logs/names.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -177,8 +177,9 @@ int check_command(const std::vector<std::string>& words) {
     std::vector<Diagnostic> errors;
     const std::optional<raft::Gravity> fail_on = fail_on_given(parsed, errors);
     if (!errors.empty()) return report_errors(errors);
-    const ExplainMode explain =
-        parsed.has("explain") ? ExplainMode::with_explanation : ExplainMode::findings_only;
+    const scenarios::ExplainMode explain = parsed.has("explain")
+                                               ? scenarios::ExplainMode::with_explanation
+                                               : scenarios::ExplainMode::findings_only;
     const ResultFormat format = options.json ? ResultFormat::json : ResultFormat::text;
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);

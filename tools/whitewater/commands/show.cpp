@@ -4,14 +4,14 @@
 #include <utility>
 
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/traces/event_filter_options.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -28,15 +28,17 @@ po::options_description show_options() {
 }
 
 // The other options select events from the whole chain of causes.
-bool asks_only_why(EventFilter filter) {
+bool asks_only_why(scenarios::EventFilter filter) {
     const bool has_why = std::exchange(filter.why, std::nullopt).has_value();
-    return has_why && filter.detail == EventFilter::Detail::standard && filter.selects_everything();
+    return has_why && filter.detail == scenarios::EventFilter::Detail::standard &&
+           filter.selects_everything();
 }
 
 std::vector<Diagnostic> show_one(const std::string& file, const ShowOptions& options) {
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return trace.errors();
-    if (auto errors = filter_errors(trace.value(), options, file); !errors.empty()) return errors;
+    if (auto errors = scenarios::filter_errors(trace.value(), options, file); !errors.empty())
+        return errors;
     const auto write = asks_only_why(options) ? write_reasons : write_events;
     write(trace.value(), options, options.has_colors ? print_bytes : print_lines);
     return {};

@@ -8,20 +8,20 @@
 #include <optional>
 
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/export/export.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/traces/event_filter_options.hpp"
-#include "scenarios/export/export.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/event_filter_options.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -47,8 +47,8 @@ constexpr std::array formats = {
 struct TraceCommandOptions {
     std::string file;
     FormatRow format = formats[0];
-    EventFilter filter;
-    MermaidSize size;
+    scenarios::EventFilter filter;
+    scenarios::MermaidSize size;
     std::string output;  // empty: standard output
 };
 
@@ -58,7 +58,7 @@ po::options_description trace_options() {
                           "convert to jsonl, binary, shiviz, perfetto, history, or mermaid")(
         "output,o", po::value<std::string>()->value_name("FILE"),
         "write to this file (default, or if it is -: standard output)");
-    add_limit_option(options, MermaidSize().most_lines,
+    add_limit_option(options, scenarios::MermaidSize().most_lines,
                      "draw at most this many arrows and notes (mermaid only)");
     po::options_description filter("select events (shiviz, perfetto, and mermaid only)");
     add_filter_options(filter);
@@ -109,8 +109,8 @@ std::vector<Diagnostic> read_options(const Parsed& parsed, TraceCommandOptions& 
 
 // Writes the trace in the requested format. Sets `remark` to a hint for the user.
 std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceCommandOptions& options,
-                                       const TextOut& out, std::string& remark) {
-    EventFilter filter = options.filter;
+                                       const sim::TextOut& out, std::string& remark) {
+    scenarios::EventFilter filter = options.filter;
     const std::string_view format = options.format.name;
     filter.with_arrivals = true;
     if (format == "history" &&
@@ -118,22 +118,23 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
         remark =
             "quorum-loss recovery may lose writes, which a history can't express; check the trace "
             "instead\n";
-    if (format == "history") return write_history(trace, options.file, out);
+    if (format == "history") return scenarios::write_history(trace, options.file, out);
     if (format == "jsonl") {
         sim::write_jsonl(trace, out);
     } else if (format == "binary") {
         out(as_text(sim::to_binary(trace)));
     } else if (format == "shiviz") {
-        write_shiviz(trace, filter, out);
+        scenarios::write_shiviz(trace, filter, out);
         remark = fmt::format(
             "upload the file to ShiViz, or paste it with this regular expression:\n{}\n",
-            shiviz_expression);
+            scenarios::shiviz_expression);
     } else if (format == "perfetto") {
-        if (filter.detail == EventFilter::Detail::standard)
-            filter.detail = EventFilter::Detail::everything;
-        write_perfetto(trace, filter, out);
+        if (filter.detail == scenarios::EventFilter::Detail::standard)
+            filter.detail = scenarios::EventFilter::Detail::everything;
+        scenarios::write_perfetto(trace, filter, out);
         remark = "open it at https://ui.perfetto.dev or chrome://tracing\n";
-    } else if (const std::size_t left = write_mermaid(trace, filter, options.size, out); left > 0) {
+    } else if (const std::size_t left = scenarios::write_mermaid(trace, filter, options.size, out);
+               left > 0) {
         remark = fmt::format(
             "left out {} events to keep the diagram small; select events with --from, "
             "--until, --node, --kind, or --why, or raise --limit\n",
@@ -145,7 +146,8 @@ std::optional<Diagnostic> write_format(const sim::Trace& trace, const TraceComma
 int write_one(const TraceCommandOptions& options) {
     const Result<sim::Trace> trace = load_trace(options.file);
     if (!trace) return report_errors(trace.errors());
-    if (auto errors = filter_errors(trace.value(), options.filter, options.file); !errors.empty())
+    if (auto errors = scenarios::filter_errors(trace.value(), options.filter, options.file);
+        !errors.empty())
         return report_errors(errors);
     const bool is_printed = options.output.empty();
     std::optional<FileWriter> file;

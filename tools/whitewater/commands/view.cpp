@@ -3,19 +3,19 @@
 #include <filesystem>
 #include <system_error>
 
+#include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
-#include "tools/whitewater/traces/judge.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/traces/trace_of_folder.hpp"
 
 namespace whitewater::tools {
 
@@ -50,12 +50,14 @@ void write_page(const std::string& text, const std::string& page) {
 int view_one(const std::string& file, const std::string& page) {
     const Result<sim::Trace> trace = load_trace(file);
     if (!trace) return report_errors(trace.errors());
-    const Result<Judgement> judged = judge(trace.value(), file, ExplainMode::with_explanation);
+    const Result<scenarios::Judgement> judged =
+        scenarios::judge(trace.value(), file, scenarios::ExplainMode::with_explanation);
     if (!judged) return report_errors(judged.errors());
     report_refuted_steps(judged.value().explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
-    const ReplayReport report = report_of(findings_to_show(judged.value(), trace.value()),
-                                          trace.value(), judged.value().explanation);
+    const scenarios::ReplayReport report =
+        scenarios::report_of(scenarios::findings_to_show(judged.value(), trace.value()),
+                             trace.value(), judged.value().explanation);
     write_page(replay_page(sim::to_binary(trace.value()), report), page);
     return 0;
 }

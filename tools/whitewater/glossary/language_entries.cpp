@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "scenarios/language/hints/examples.hpp"
+#include "sim/base/lines.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/library.hpp"

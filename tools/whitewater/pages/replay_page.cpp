@@ -43,12 +43,12 @@ std::string base64(std::string_view bytes) {
     return text;
 }
 
-std::string replay_page(ByteView trace, const ReplayReport& report) {
+std::string replay_page(ByteView trace, const scenarios::ReplayReport& report) {
     std::string page(replay_template());
     // The report comes last because it may contain the text of a placeholder.
     fill(page, trace_mark, base64(as_text(trace)));
     fill(page, module_mark, base64(simulator_module()));
-    fill(page, report_mark, report_json(report));
+    fill(page, report_mark, scenarios::report_json(report));
     return page;
 }
 

@@ -4,15 +4,15 @@
 #include <string>
 #include <string_view>
 
-#include "sim/base/bytes.hpp"
 #include "scenarios/report/result/replay_report.hpp"
+#include "sim/base/bytes.hpp"
 
 namespace whitewater::tools {
 
 // Returns the page. `trace` is a trace file in binary form. If it is empty, the page begins with
 // runs to choose from. The browser treats the contents of the trace and the report as data, never
 // as markup or script.
-std::string replay_page(ByteView trace, const ReplayReport& report);
+std::string replay_page(ByteView trace, const scenarios::ReplayReport& report);
 
 // Encodes bytes as base64 (RFC 4648).
 std::string base64(std::string_view bytes);

@@ -18,11 +18,6 @@ Result<Bytes> read_file(const std::string& name, std::uint64_t most = UINT64_MAX
 // will not be 0, and the result is false.
 bool write_file(const std::string& name, std::string_view contents);
 
-// Returns a mistake in an option, or in a file as a whole.
-inline Diagnostic about(const std::string& place, std::string message) {
-    return {{place, 0, 0, 1}, std::move(message), ""};
-}
-
 // Prints a mistake or a warning to stderr, with the source line that it is about.
 void print_diagnostic(const Diagnostic& diagnostic);
 // Prints the errors to stderr and returns the exit code for bad input (2).

@@ -52,7 +52,8 @@ void add_filter_options(po::options_description& options) {
 
 // Fills `filter` from the options that select events, such as --from and --node. Returns an error
 // for each invalid value, so that the user sees all mistakes at once.
-std::vector<Diagnostic> read_filter_options(const po::variables_map& given, EventFilter& filter) {
+std::vector<Diagnostic> read_filter_options(const po::variables_map& given,
+                                            scenarios::EventFilter& filter) {
     std::vector<Diagnostic> errors;
     const auto read_time = [&](const std::string& name, Time& time) {
         if (given.count(name) == 0) return;
@@ -66,8 +67,8 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given, Even
     };
     if (given.count("brief") != 0 && given.count("all") != 0)
         errors.push_back(about("--all", "cannot be combined with --brief"));
-    if (given.count("brief") != 0) filter.detail = EventFilter::Detail::summary;
-    if (given.count("all") != 0) filter.detail = EventFilter::Detail::everything;
+    if (given.count("brief") != 0) filter.detail = scenarios::EventFilter::Detail::summary;
+    if (given.count("all") != 0) filter.detail = scenarios::EventFilter::Detail::everything;
     read_time("from", filter.from);
     read_time("until", filter.to);
     if (filter.to < filter.from) errors.push_back(about("--until", "this time is before --from"));

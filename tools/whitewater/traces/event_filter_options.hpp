@@ -12,6 +12,6 @@ void add_filter_options(boost::program_options::options_description& options);
 
 // Reads the options into `filter` and returns the errors.
 std::vector<Diagnostic> read_filter_options(const boost::program_options::variables_map& given,
-                                            EventFilter& filter);
+                                            scenarios::EventFilter& filter);
 
 }  // namespace whitewater::tools

@@ -9,16 +9,16 @@
 #include <vector>
 
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/why/reasons.hpp"
+#include "scenarios/export/text_buffer.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/base/utf8.hpp"
-#include "sim/faults/fault.hpp"
-#include "tools/whitewater/traces/columns.hpp"
-#include "scenarios/explain/why/reasons.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "scenarios/export/text_buffer.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/traces/columns.hpp"
 
 namespace whitewater::tools {
 
@@ -35,7 +35,7 @@ bool may_lose_messages(const FaultRow& row) {
 }
 
 // Returns the style that makes faults, leaders, and violations stand out.
-Style style_of(const Record& record, const EventFormatter& formatter) {
+Style style_of(const Record& record, const scenarios::EventFormatter& formatter) {
     const auto kind = static_cast<kv::TraceKind>(record.kind);
     if (kind == kv::TraceKind::violation) return Style::bad;
     if (kind == kv::TraceKind::step) return Style::command;
@@ -48,7 +48,7 @@ Style style_of(const Record& record, const EventFormatter& formatter) {
                                                                             : Style::plain;
 }
 
-EventFilter with_remarks(EventFilter filter) {
+scenarios::EventFilter with_remarks(scenarios::EventFilter filter) {
     filter.with_remarks = true;
     return filter;
 }
@@ -59,7 +59,7 @@ class EventPrinter {
         : trace_(trace),
           options_(options),
           formatter_(trace),
-          selected_(selected_events(trace, with_remarks(options), formatter_)),
+          selected_(scenarios::selected_events(trace, with_remarks(options), formatter_)),
           columns_(trace, formatter_.names(), options.nodes),
           seq_width_(std::max<std::size_t>(5, std::to_string(trace.records.size()).size())),
           out_(out) {}
@@ -93,7 +93,7 @@ class EventPrinter {
     // Writes the short answer to --why: one row for each reason, beside the roles and terms that
     // the nodes had at its event.
     // REQUIRES: `options_.why` is set, and the reasons are sorted by their events.
-    void write(const Reasons& reasons) {
+    void write(const scenarios::Reasons& reasons) {
         head(fmt::format("why event {}", *options_.why));
         std::size_t next_fact = follow_facts(0, 0);
         auto reason = reasons.lines.begin();
@@ -246,7 +246,7 @@ class EventPrinter {
 
     const Trace& trace_;
     const ShowOptions& options_;
-    EventFormatter formatter_;
+    scenarios::EventFormatter formatter_;
     std::vector<bool> selected_;
     Columns columns_;
     std::map<std::uint64_t, Seq> active_faults_;  // by ordinal: the event with which each began
@@ -255,7 +255,7 @@ class EventPrinter {
     // By node and field: the event that has set the current value.
     std::map<std::pair<NodeId, std::uint8_t>, Seq> last_set_by_;
     std::map<std::size_t, Seq> set_before_;  // by fact: the event that had set the old value
-    TextBuffer out_;
+    scenarios::TextBuffer out_;
 };
 
 }  // namespace
@@ -267,7 +267,7 @@ void write_events(const Trace& trace, const ShowOptions& options, const sim::Tex
 }
 
 void write_reasons(const Trace& trace, const ShowOptions& options, const sim::TextOut& out) {
-    EventPrinter(trace, options, out).write(reasons_for(trace, options.why.value()));
+    EventPrinter(trace, options, out).write(scenarios::reasons_for(trace, options.why.value()));
 }
 
 }  // namespace whitewater::tools

@@ -3,13 +3,13 @@
 
 #include <cstddef>
 
-#include "sim/trace/trace.hpp"
-#include "sim/trace/files/json.hpp"
 #include "scenarios/export/event_filter.hpp"
+#include "sim/trace/files/json.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 
-struct ShowOptions : EventFilter {
+struct ShowOptions : scenarios::EventFilter {
     std::size_t width = 0;  // lines are truncated to this many characters; 0: they are not
     std::size_t wrap = 0;   // lines are wrapped at this many characters; 0: they are not
     bool has_colors = false;

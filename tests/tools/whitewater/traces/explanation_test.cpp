@@ -9,12 +9,12 @@
 #include <algorithm>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/utf8.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/support/project_file.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 #include "tools/whitewater/support/load.hpp"
 
 namespace whitewater::tools::explanation_test {
@@ -66,7 +66,7 @@ TEST(FindingOfHeader, FollowsFromTheVerdictOfAnOldTrace) {
     sim::Trace trace = trace_of(4);
     trace.verdict = "expectation: expect: leaders = 2, but there is 1: n3";
     sim::upgrade(trace);
-    const auto finding = finding_of_header(trace);
+    const auto finding = scenarios::finding_of_header(trace);
     ASSERT_TRUE(finding.has_value());
     EXPECT_EQ(finding->verdict, scenarios::Verdict::expectation);
     EXPECT_EQ(finding->name, "expect");
@@ -81,7 +81,7 @@ TEST(FindingOfHeader, IsEmptyIfTheRunPassedOrTheVerdictIsUnknown) {
         trace.verdict = verdict;
         trace.findings.clear();
         sim::upgrade(trace);
-        EXPECT_FALSE(finding_of_header(trace).has_value()) << verdict;
+        EXPECT_FALSE(scenarios::finding_of_header(trace).has_value()) << verdict;
     }
 }
 
@@ -91,10 +91,10 @@ TEST(FindingsToShow, BeginWithAPanicEvenIfAnInvariantWasViolatedBefore) {
         scenarios::make_finding(scenarios::Verdict::safety, "read_is_confirmed.no_quorum", "")};
     sim::Trace trace = trace_of(1);
     trace.findings = {{.verdict = "safety", .name = "exit", .id = "exit.panic"}};
-    EXPECT_EQ(findings_to_show(judgement, trace).size(), 2U);
-    EXPECT_EQ(findings_to_show(judgement, trace).front().id, "exit.panic");
+    EXPECT_EQ(scenarios::findings_to_show(judgement, trace).size(), 2U);
+    EXPECT_EQ(scenarios::findings_to_show(judgement, trace).front().id, "exit.panic");
     trace.findings.front().name = "read_is_confirmed";
-    EXPECT_EQ(findings_to_show(judgement, trace).size(), 1U);
+    EXPECT_EQ(scenarios::findings_to_show(judgement, trace).size(), 1U);
 }
 
 // Both verdicts point to the wrong answer, not to the end of the run.
@@ -107,7 +107,8 @@ TEST(Judge, FindsTheSameWrongAnswerAsTheRun) {
     scenarios::RunOptions options;
     options.trace = &trace;
     const scenarios::RunResult run = scenarios::run(loaded.value().front(), options);
-    const Result<Judgement> judged = judge(trace, file, ExplainMode::with_explanation);
+    const Result<scenarios::Judgement> judged =
+        scenarios::judge(trace, file, scenarios::ExplainMode::with_explanation);
     ASSERT_TRUE(bool(judged));
     ASSERT_FALSE(judged.value().findings.empty());
     const scenarios::Finding& offline = judged.value().findings.front();
@@ -141,7 +142,8 @@ Explained explanation_of(const std::string& bug) {
         options.trace = &trace;
         const scenarios::RunResult run = scenarios::run(scenario, options);
         if (judge_must(scenario, run) != scenarios::MustResult::expected) continue;
-        const Result<Judgement> judged = judge(trace, file, ExplainMode::with_explanation);
+        const Result<scenarios::Judgement> judged =
+            scenarios::judge(trace, file, scenarios::ExplainMode::with_explanation);
         EXPECT_TRUE(judged.value().explanation.refuted.empty()) << bug;
         const sim::Names names(trace.schema);
         Explained explained;

@@ -6,12 +6,12 @@
 #include <regex>
 #include <sstream>
 
-#include "kv/linearizability/checker.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "kv/linearizability/checker.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
+#include "tools/importers/histories/store_history.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools::export_test {
@@ -22,7 +22,7 @@ using linearizability::Judgement;
 std::string history_of(const Trace& trace) {
     std::string text;
     const auto wrong =
-        write_history(trace, "x.trace", [&](std::string_view piece) { text += piece; });
+        scenarios::write_history(trace, "x.trace", [&](std::string_view piece) { text += piece; });
     return wrong ? wrong->message : text;
 }
 
@@ -132,12 +132,12 @@ struct Diagram {
     std::size_t characters = 0;
 };
 
-Diagram diagram_of(const Trace& trace, const EventFilter& filter = {},
-                   const MermaidSize& size = {}) {
+Diagram diagram_of(const Trace& trace, const scenarios::EventFilter& filter = {},
+                   const scenarios::MermaidSize& size = {}) {
     std::string text;
     Diagram diagram;
-    diagram.left_out =
-        write_mermaid(trace, filter, size, [&](std::string_view piece) { text += piece; });
+    diagram.left_out = scenarios::write_mermaid(trace, filter, size,
+                                                [&](std::string_view piece) { text += piece; });
     diagram.characters = text.size();
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) diagram.lines.push_back(line);
@@ -157,7 +157,7 @@ void expect_drawable(const Diagram& diagram) {
 }
 
 TEST(Mermaid, DrawsMessagesNotesAndLosses) {
-    EventFilter filter;
+    scenarios::EventFilter filter;
     filter.with_arrivals = true;
     const Diagram diagram = diagram_of(trace_of_run(lossy_run, 3), filter);
     expect_drawable(diagram);
@@ -173,9 +173,9 @@ TEST(Mermaid, DrawsMessagesNotesAndLosses) {
 }
 
 TEST(Mermaid, EndsWithANoteIfEventsAreLeftOut) {
-    MermaidSize size;
+    scenarios::MermaidSize size;
     size.most_lines = 10;
-    EventFilter filter;
+    scenarios::EventFilter filter;
     filter.from = Time{1};
     const Diagram all = diagram_of(trace_of_run(lossy_run, 3), filter);
     const Diagram some = diagram_of(trace_of_run(lossy_run, 3), filter, size);
@@ -195,7 +195,7 @@ TEST(Mermaid, EndsWithANoteIfEventsAreLeftOut) {
 TEST(Mermaid, ShowsTheEventsBeforeTheFailureIfNothingIsSelected) {
     Trace trace = trace_of_run(lossy_run, 3);
     const Diagram all = diagram_of(trace);
-    MermaidSize size;
+    scenarios::MermaidSize size;
     size.most_lines = 10;
     const Diagram last = diagram_of(trace, {}, size);
     expect_drawable(last);

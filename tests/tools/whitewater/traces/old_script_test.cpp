@@ -6,7 +6,7 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/run/run.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "sim/trace/files/file.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"

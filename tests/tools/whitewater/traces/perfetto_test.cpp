@@ -8,9 +8,9 @@
 #include <set>
 #include <vector>
 
+#include "scenarios/export/export.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
-#include "scenarios/export/export.hpp"
 
 namespace whitewater::tools::perfetto_test {
 namespace {
@@ -18,15 +18,15 @@ namespace {
 using Json = nlohmann::json;
 using Spot2 = std::pair<int, int>;  // process, thread
 
-Json perfetto(const Trace& trace, EventFilter filter) {
+Json perfetto(const Trace& trace, scenarios::EventFilter filter) {
     std::string text;
-    write_perfetto(trace, filter, [&](std::string_view piece) { text += piece; });
+    scenarios::write_perfetto(trace, filter, [&](std::string_view piece) { text += piece; });
     return Json::parse(text);
 }
 
 Json perfetto_of_all(const Trace& trace) {
-    EventFilter filter;
-    filter.detail = EventFilter::Detail::everything;
+    scenarios::EventFilter filter;
+    filter.detail = scenarios::EventFilter::Detail::everything;
     return perfetto(trace, filter);
 }
 
@@ -152,8 +152,8 @@ TEST(Perfetto, ShowsTheResultsOfOperations) {
 
 TEST(Perfetto, HasOnlyCompleteArrowsIfEventsAreLeftOut) {
     const Trace trace = trace_of_run(lossy_run, 3);
-    EventFilter filter;
-    filter.detail = EventFilter::Detail::everything;
+    scenarios::EventFilter filter;
+    filter.detail = scenarios::EventFilter::Detail::everything;
     filter.from = Time{205'000};
     filter.to = Time{240'000};
     filter.nodes = NodeSet::of(node(1));
@@ -165,7 +165,7 @@ TEST(Perfetto, HasOnlyCompleteArrowsIfEventsAreLeftOut) {
         EXPECT_GE(event["ts"], 205'000) << event;
         EXPECT_LE(event["ts"], 240'000) << event;
     }
-    EventFilter sends;
+    scenarios::EventFilter sends;
     sends.kinds = {"send"};
     EXPECT_EQ(expect_arrows(perfetto(trace, sends)), 0U);
 }

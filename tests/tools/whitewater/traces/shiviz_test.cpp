@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/export/export.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
-#include "scenarios/export/export.hpp"
 
 namespace whitewater::tools::shiviz_test {
 namespace {
@@ -23,9 +23,9 @@ struct Entry {
     std::string event;
 };
 
-std::string shiviz(const Trace& trace, const EventFilter& filter) {
+std::string shiviz(const Trace& trace, const scenarios::EventFilter& filter) {
     std::string text;
-    write_shiviz(trace, filter, [&](std::string_view piece) { text += piece; });
+    scenarios::write_shiviz(trace, filter, [&](std::string_view piece) { text += piece; });
     return text;
 }
 
@@ -96,8 +96,8 @@ void expect_happened_before(const Trace& trace, const std::vector<Entry>& entrie
 
 TEST(ShiViz, LogHasTheOrderOfTheTrace) {
     const Trace trace = trace_of_run(lossy_run, 3);
-    EventFilter filter;
-    filter.detail = EventFilter::Detail::everything;
+    scenarios::EventFilter filter;
+    filter.detail = scenarios::EventFilter::Detail::everything;
     const std::vector<Entry> entries = parsed(shiviz(trace, filter));
     ASSERT_EQ(entries.size(), trace.records.size()) << "the heading must not match";
     expect_accepted(entries);
@@ -108,7 +108,7 @@ TEST(ShiViz, LogKeepsTheOrderIfEventsAreLeftOut) {
     const Trace trace = trace_of_run(lossy_run, 3);
     for (const auto& kinds : std::vector<std::vector<std::string>>{
              {}, {"role", "append", "commit", "invoke", "result"}, {"deliver"}}) {
-        EventFilter filter;
+        scenarios::EventFilter filter;
         filter.kinds = kinds;
         filter.with_arrivals = true;
         const std::vector<Entry> entries = parsed(shiviz(trace, filter));
@@ -128,7 +128,7 @@ TEST(ShiViz, LogHasAHostForTheScenario) {
 
 TEST(ShiViz, LogHasTheDeliveryOfEachMessage) {
     const Trace trace = trace_of_run(calm_run(), 3);
-    EventFilter filter;
+    scenarios::EventFilter filter;
     filter.with_arrivals = true;
     std::map<std::string, int> counts;
     for (const Entry& entry : parsed(shiviz(trace, filter))) ++counts[entry.kind];

@@ -7,11 +7,11 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "tests/support/transcript.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
-#include "tools/whitewater/traces/columns.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/traces/columns.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {

@@ -1,9 +1,9 @@
 // The short answer of `show --why`: it names the faults that matter, and no others.
 #include <fmt/format.h>
 
+#include "scenarios/explain/why/reasons.hpp"
 #include "tests/scenarios/run/play.hpp"
 #include "tools/whitewater/traces/show.hpp"
-#include "scenarios/explain/why/reasons.hpp"
 
 namespace whitewater::tools::why_test {
 namespace {
@@ -16,7 +16,8 @@ class Answer {
   public:
     Answer(const std::string& steps, const std::string& words_of_event) {
         const scenarios::TracedRun run("nodes 3\nliveness off\nelect n1\nwait 100ms\n" + steps);
-        const EventFormatter formatter(run.trace, EventFormatter::Wording::sentences);
+        const scenarios::EventFormatter formatter(run.trace,
+                                                  scenarios::EventFormatter::Wording::sentences);
         ShowOptions options;
         for (const sim::Record& event : run.trace.records)
             if (formatter.describe(event).find(words_of_event) != std::string::npos)
@@ -105,7 +106,7 @@ TEST(Why, EachEventOfAChaoticRunHasAShortAnswerThatEndsWithIt) {
         "nodes 3\nchaos for 1s\n    crash 1 nodes every 20ms for 100ms\n"
         "    partition any every 30ms for 20ms\nc1 put x 1\nwait 1s\n");
     for (const sim::Record& event : run.trace.records) {
-        const std::vector<Reason> lines = reasons_for(run.trace, event.seq).lines;
+        const std::vector<Reason> lines = scenarios::reasons_for(run.trace, event.seq).lines;
         EXPECT_LE(lines.size(), most_reasons);
         EXPECT_EQ(lines.back().event, event.seq);
     }

@@ -9,11 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/triage/project/project.hpp"
-#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/triage/project/project.hpp"
 #include "tools/whitewater/adapters/guest.hpp"
+#include "tools/whitewater/campaign/options/seeds.hpp"
 #include "tools/whitewater/campaign/workers/persistent_workers.hpp"
 #include "tools/whitewater/summary/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
@@ -97,5 +98,16 @@ Diagnostic unnamed_raft_error(const std::string& file, const std::string& raft);
 
 // Returns the options that the simulator needs for each run.
 scenarios::RunOptions run_options(const SimulationOptions& options);
+
+// The options of `whitewater run`.
+struct RunCommandOptions : SimulationOptions {
+    std::vector<scenarios::Scenario> scenarios;
+    std::optional<Seeds> seeds;  // nullopt: the seeds of the scenario
+    std::string trace_file;
+    std::string html_file;   // the replay page
+    std::string out_folder;  // for the folders of failures; empty: there are none
+    bool explain = false;    // explain failures step by step
+    bool quiet = false;
+};
 
 }  // namespace whitewater::tools

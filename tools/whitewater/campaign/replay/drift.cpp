@@ -12,7 +12,7 @@
 #include "raft/interface/consensus.hpp"
 #include "scenarios/report/calls/recorded_run.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/faults/fault.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/campaign/replay/replay.hpp"
 
 namespace whitewater::tools {

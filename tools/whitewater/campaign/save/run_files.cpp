@@ -8,21 +8,21 @@
 
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/report/result/short_explanation.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
 #include "sim/trace/files/json.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 
@@ -132,7 +132,7 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
         write_trace(trace, fmt::format("{}{} events", run_remark, result.figures.records));
     if (options_.html_file.empty()) return;
     const sim::Trace events = trace_in(trace);
-    const ReplayReport report =
+    const scenarios::ReplayReport report =
         replay_report_of(events, result, explanation_of(events), reproduction);
     tools::write(options_.html_file, replay_page(trace, report),
                  run_remark + "open it in a browser");
@@ -155,16 +155,18 @@ std::string RunFiles::unwritten_files() const {
     return fmt::format("{}{}{}", options_.trace_file, has_both ? " and " : "", options_.html_file);
 }
 
-ReplayReport replay_report_of(const sim::Trace& trace, const RunResult& result,
-                              const kv::Explanation& explanation, const std::string& reproduction) {
-    ReplayReport report = report_of(result.findings, trace, explanation);
+scenarios::ReplayReport replay_report_of(const sim::Trace& trace, const RunResult& result,
+                                         const kv::Explanation& explanation,
+                                         const std::string& reproduction) {
+    scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     report.reproduction = reproduction;
     return report;
 }
 
 kv::Explanation explanation_of(const sim::Trace& trace) {
-    Result<Judgement> judged = judge(trace, trace.scenario_file, ExplainMode::with_explanation);
+    Result<scenarios::Judgement> judged =
+        scenarios::judge(trace, trace.scenario_file, scenarios::ExplainMode::with_explanation);
     if (!judged) return {};
     report_refuted_steps(judged.value().explanation);
     return std::move(judged.value().explanation);

@@ -6,10 +6,10 @@
 #include <string>
 
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/report/result/replay_report.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/tally.hpp"
-#include "tools/whitewater/campaign/run_scenarios.hpp"
-#include "scenarios/report/result/replay_report.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 
@@ -64,8 +64,10 @@ class RunFiles {
 };
 
 // Returns what the replay page says about a run.
-ReplayReport replay_report_of(const sim::Trace& trace, const scenarios::RunResult& result,
-                              const kv::Explanation& explanation, const std::string& reproduction);
+scenarios::ReplayReport replay_report_of(const sim::Trace& trace,
+                                         const scenarios::RunResult& result,
+                                         const kv::Explanation& explanation,
+                                         const std::string& reproduction);
 
 // Explains the run in the trace. Steps that the trace contradicts are reported on standard error.
 kv::Explanation explanation_of(const sim::Trace& trace);

@@ -6,16 +6,16 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "scenarios/report/result/short_explanation.hpp"
-#include "scenarios/verdict/void_checks.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/substance.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/printable.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 
@@ -28,7 +28,7 @@ bool ended_at_known_finding(const sim::Trace& trace) {
     return !trace.findings.empty() && trace.findings.front().id == scenarios::ended_by_known;
 }
 
-Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
+Verdict verdict_of(const sim::Trace& trace, const scenarios::Judgement& judged) {
     if (!judged.findings.empty()) return judged.findings.front().verdict;
     return trace.records.empty() || ended_at_known_finding(trace) ? Verdict::vacuous
                                                                   : Verdict::passed;
@@ -37,7 +37,7 @@ Verdict verdict_of(const sim::Trace& trace, const Judgement& judged) {
 // Adds the crashes that the trace's header reports, if the checkers found nothing. If n1 panics at
 // 2 ms, no event shows that. Other findings in the header are left out: the checkers have just
 // redone theirs, and a failed step of the scenario says nothing about safety.
-void add_crashes(const sim::Trace& trace, Judgement& judged) {
+void add_crashes(const sim::Trace& trace, scenarios::Judgement& judged) {
     if (!judged.findings.empty()) return;
     for (const Finding& finding : scenarios::findings_of(trace))
         if ((finding.verdict == Verdict::safety || finding.verdict == Verdict::internal_error) &&
@@ -45,7 +45,8 @@ void add_crashes(const sim::Trace& trace, Judgement& judged) {
             judged.findings.push_back(finding);
 }
 
-std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const Judgement& judged) {
+std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace,
+                                                const scenarios::Judgement& judged) {
     std::vector<scenarios::Exemption> list;
     scenarios::exempt_void(trace, list);
     exempt_skipped(judged.skipped, list);
@@ -54,7 +55,7 @@ std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace, const J
 }
 
 // Returns the lines about advice, and about which checks ran or were relaxed.
-std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
+std::string notes_on(const sim::Trace& trace, const scenarios::Judgement& judged) {
     scenarios::RunResult result;
     result.exemptions = exemptions_of(trace, judged);
     result.figures.checked = judged.checked;
@@ -66,8 +67,8 @@ std::string notes_on(const sim::Trace& trace, const Judgement& judged) {
 
 // Returns the failure that the trace's header reports. Returns nullopt if the checkers have found
 // the same one, but count it only as advice.
-std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& judged) {
-    std::optional<Finding> reported = finding_of_header(trace);
+std::optional<Finding> failure_of_run(const sim::Trace& trace, const scenarios::Judgement& judged) {
+    std::optional<Finding> reported = scenarios::finding_of_header(trace);
     for (const Finding& finding : judged.advice)
         if (reported && reported->name == finding.name) return std::nullopt;
     return reported;
@@ -76,14 +77,16 @@ std::optional<Finding> failure_of_run(const sim::Trace& trace, const Judgement& 
 // Returns the cause and its events for a user who hasn't asked for the whole story.
 std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
     if (trace.records.size() > scenarios::most_events_explained_unasked) return {};
-    const Result<Judgement> judged = judge(trace, file, ExplainMode::with_explanation);
+    const Result<scenarios::Judgement> judged =
+        scenarios::judge(trace, file, scenarios::ExplainMode::with_explanation);
     return judged ? cause_lines(judged.value().explanation, trace) : "";
 }
 
 // Prints the verdict on a trace for people: vacuous, failed with its findings and their cause, or
 // passed. A trace can pass although its run failed, because some checks need more than the trace.
 // The text then says so.
-void print_text(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
+void print_text(const sim::Trace& trace, const std::string& file,
+                const scenarios::Judgement& judged) {
     const std::optional<Finding> reported = failure_of_run(trace, judged);
     const bool failed = !judged.findings.empty() || reported.has_value();
     const std::string explanation =
@@ -126,7 +129,8 @@ void print_text(const sim::Trace& trace, const std::string& file, const Judgemen
 
 // Prints the verdict on a trace as one line of JSON, for --json. "verdict" is that of this check,
 // and "verdict_of_run" is the one that the trace's header reports.
-void print_json(const sim::Trace& trace, const std::string& file, const Judgement& judged) {
+void print_json(const sim::Trace& trace, const std::string& file,
+                const scenarios::Judgement& judged) {
     using Ordered = nlohmann::ordered_json;
     Ordered line;
     line["file"] = file;
@@ -169,9 +173,9 @@ std::string advice_lines(const std::vector<Finding>& advice) {
 
 // Runs the checkers over a recorded trace for `whitewater check`, prints the result, and returns
 // the verdict. A crash leaves no event to check, so it is taken from the trace's header.
-Verdict check_trace(const sim::Trace& trace, const std::string& file, ExplainMode explain,
-                    ResultFormat format) {
-    Result<Judgement> judged = judge(trace, file, explain);
+Verdict check_trace(const sim::Trace& trace, const std::string& file,
+                    scenarios::ExplainMode explain, ResultFormat format) {
+    Result<scenarios::Judgement> judged = scenarios::judge(trace, file, explain);
     if (!judged) {
         report_errors(judged.errors());
         return Verdict::usage;

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/verdict/verdict.hpp"
 #include "sim/trace/trace.hpp"
-#include "tools/whitewater/traces/judge.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 
 namespace whitewater::tools {
@@ -21,7 +21,7 @@ std::string advice_lines(const std::vector<scenarios::Finding>& advice);
 
 // Checks the trace, prints the result, and returns the verdict. A trace without events is vacuous.
 scenarios::Verdict check_trace(const sim::Trace& trace, const std::string& file,
-                               ExplainMode explain, ResultFormat format);
+                               scenarios::ExplainMode explain, ResultFormat format);
 
 // Checks the logs of one cluster, prints the result, and returns the verdict. Logs that let no
 // property be checked are vacuous.

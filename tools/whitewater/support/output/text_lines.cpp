@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "sim/base/lines.hpp"
 #include "sim/base/utf8.hpp"
 
 namespace whitewater::tools {
@@ -90,12 +91,6 @@ bool starts_with_carets(std::string_view text) {
 }
 
 }  // namespace
-
-std::string_view take_line(std::string_view& text) {
-    const std::string_view line = text.substr(0, text.find('\n'));
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
-    return line;
-}
 
 std::vector<std::string> split_at_each(std::string_view text, char separator) {
     std::vector<std::string> pieces;

@@ -11,9 +11,6 @@
 
 namespace whitewater::tools {
 
-// Removes the first line and its line break from the text, and returns the line.
-std::string_view take_line(std::string_view& text);
-
 // Splits the text at each separator. A separator at its end adds no empty piece.
 std::vector<std::string> split_at_each(std::string_view text, char separator);
 

@@ -1,0 +1,102 @@
+// The result of one run: its verdict, its findings, what didn't count, and its statistics.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/verdict.hpp"
+
+namespace whitewater::scenarios {
+
+// Statistics of a run.
+struct RunFigures {
+    Time ended;                 // simulated time
+    std::uint64_t steps = 0;    // events that the world executed
+    std::uint64_t records = 0;  // events in the trace
+    std::uint64_t elections = 0;
+    std::uint64_t committed = 0;  // index of the last entry that any server committed
+    std::uint64_t operations = 0;
+    std::uint64_t answered = 0;
+    std::optional<Duration> recovery;  // how long the liveness phase took
+    std::vector<std::string> faults;   // "crash 12" for each kind that took effect
+    std::string linearizability;       // how the history was judged: "witness", "blocks", "search"
+    std::map<FaultKind, std::uint64_t> fault_counts{};  // the same as `faults`, for programs
+    std::optional<raft::CheckSet> checked{};            // those that compared something, if known
+    // Only for another Raft: the optional features that the run asked for, and those that worked.
+    std::set<std::string> asked{};
+    std::set<std::string> worked{};
+    // How much it says that a feature didn't work: 5 without faults, 1 with random ones, and 0 with
+    // faults that the scenario has chosen, perhaps to spoil a request.
+    std::uint64_t fairness = 0;
+};
+
+// A finding that doesn't count.
+struct ExcusedFinding {
+    Finding finding;              // the first with its ID
+    std::string word;             // of RunOptions::known
+    bool is_consequence = false;  // the word doesn't name it, but something that it follows from
+};
+
+struct RunResult {
+    std::uint64_t seed = 0;
+    std::string raft;  // as in RunOptions
+    Verdict verdict = Verdict::passed;
+    std::vector<Finding> findings;      // most important first; the first one sets the verdict
+    std::vector<std::string> warnings;  // these don't affect the verdict
+    std::set<std::string> known;        // the words of RunOptions::known that excused something
+    std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
+    std::string void_reason;                  // see void_checks.hpp; empty: no check is void
+    std::uint64_t fingerprint = 0;
+    RunFigures figures;
+    // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.
+    std::vector<Exemption> exemptions{};
+    std::vector<Finding> advice{};  // the first of each ID, unless it failed the run
+    std::vector<ExcusedFinding> excused{};
+    // The output of the Raft under test during a run with a finding. Only workers capture it.
+    std::string standard_error{};
+    // If something didn't happen in time: where the threads of another Raft wait. See stacks_of().
+    std::string stacks{};
+};
+
+// Removes the findings that `known` excuses, notes its words in `result.known`, and names the
+// verdict again. run() does this; call it for results that no run returned, such as that of a
+// crash.
+void ignore_known(RunResult& result, const std::set<std::string>& known);
+
+// If a known finding cuts a run short, the run has neither failed nor passed. It is vacuous, and
+// its finding has this ID.
+inline constexpr const char* ended_by_known = "known.ended_run";
+bool was_ended_by_known(const RunResult& result);
+
+// Returns whether Ctrl-C ended the run early. It may have failed before.
+bool was_interrupted(const RunResult& result);
+
+// The prefix of an adapter's warnings. A summary shows such a warning if any run has it, but a
+// warning about a scenario only if all runs have it.
+inline constexpr const char* adapter_warning_prefix = "the adapter says: ";
+
+// Returns the remedy of an adapter's warning, which follows its last semicolon, or "". A summary
+// has one warning for each remedy, because the rest may name another file in each run.
+inline std::string remedy_in(const std::string& warning) {
+    return warning.substr(std::min(warning.rfind(';'), warning.size()));
+}
+
+// The result of one run of a scenario with `must violate P or Q`. If P is a property, broken rules
+// don't count. If P is a rule, broken properties don't count. P can also be `liveness`, or the ID
+// of a failure of the liveness phase.
+enum class MustResult : std::uint8_t {
+    expected,      // P was violated first
+    inconclusive,  // nothing was violated, or an alternative was violated first; try other seeds
+    unexpected,    // anything else was violated first, so the scenario fails
+};
+// Compares a run with the scenario's `must`. REQUIRES: the scenario has one.
+MustResult judge_must(const Scenario& scenario, const RunResult& result);
+
+}  // namespace whitewater::scenarios
