@@ -13,7 +13,7 @@
 #include "scenarios/verdict/crash.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::programs {
 

@@ -9,7 +9,7 @@
 
 #include "raft/interface/consensus.hpp"
 #include "sim/base/activity.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::programs {
 

@@ -5,7 +5,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/export/export.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 

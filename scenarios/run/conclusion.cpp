@@ -14,7 +14,7 @@
 #include "scenarios/run/observers/failed_checks.hpp"
 #include "scenarios/run/observers/figures.hpp"
 #include "scenarios/run/observers/forgetful_starts.hpp"
-#include "scenarios/run/observers/history.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/run/observers/own_files.hpp"
 
 namespace whitewater::scenarios {

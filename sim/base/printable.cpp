@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tests/source/functions.hpp"
 #include "tests/source/rules.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "kv/cluster/observers/trace_words.hpp"
 #include "raft/interface/configuration.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 

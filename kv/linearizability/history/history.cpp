@@ -9,7 +9,7 @@
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 

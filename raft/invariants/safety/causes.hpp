@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-#include "raft/invariants/safety/known_hazards.hpp"
+#include "raft/invariants/safety/known.hpp"
 
 namespace whitewater::raft {
 

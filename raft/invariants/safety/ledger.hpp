@@ -11,7 +11,7 @@
 #include "raft/invariants/judge/fact_set.hpp"
 #include "raft/invariants/judge/traits.hpp"
 #include "raft/invariants/safety/findings.hpp"
-#include "raft/invariants/safety/known_hazards.hpp"
+#include "raft/invariants/safety/known.hpp"
 
 namespace whitewater::raft {
 

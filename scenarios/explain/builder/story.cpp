@@ -6,7 +6,7 @@
 
 #include "scenarios/explain/builder/parts.hpp"
 #include "scenarios/explain/builder/steps.hpp"
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 

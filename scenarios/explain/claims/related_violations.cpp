@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "kv/cluster/observers/causes.hpp"
 #include "kv/store/trace_schema.hpp"
 

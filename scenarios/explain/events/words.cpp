@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

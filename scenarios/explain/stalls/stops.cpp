@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "scenarios/explain/stalls/decisions.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
 #include "sim/trace/fault_events.hpp"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/claims/requests.hpp"
 #include "scenarios/explain/verify/claim_checker.hpp"
 #include "sim/trace/fault_events.hpp"

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/links.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "sim/trace/fault_events.hpp"
 

@@ -12,7 +12,7 @@
 #include "scenarios/language/parse/lookalikes.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

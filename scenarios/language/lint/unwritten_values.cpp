@@ -13,7 +13,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,7 +1,7 @@
 // The table of characters that look like others.
 #include "scenarios/language/parse/lookalikes.hpp"
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/parse/lookalikes.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,7 +7,7 @@
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/verdict/subcase.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,7 +5,7 @@
 
 #include <charconv>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::sim {
 

@@ -1,5 +1,5 @@
-// Tests of sim/base/utf8.hpp.
-#include "sim/base/utf8.hpp"
+// Tests of sim/base/text.hpp.
+#include "sim/base/text.hpp"
 
 #include <gtest/gtest.h>
 

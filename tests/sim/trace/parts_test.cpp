@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/deflate/deflate.hpp"
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_text.hpp"

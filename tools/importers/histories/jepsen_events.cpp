@@ -1,5 +1,5 @@
 // Tells clients from the nemesis, and brings operations into one form.
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 
 #include <fmt/format.h>
 

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "kv/linearizability/recorded/characters.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/parse_data.hpp"
 #include "tools/importers/histories/records.hpp"
 #include "tools/importers/histories/times.hpp"

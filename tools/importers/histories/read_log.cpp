@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/records.hpp"
 
 namespace whitewater::linearizability {

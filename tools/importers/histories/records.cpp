@@ -6,7 +6,7 @@
 #include <array>
 #include <limits>
 
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {

@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -12,7 +12,7 @@
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "scenarios/explain/events/words.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/pages/campaign_lanes.hpp"
 #include "tools/whitewater/pages/campaign_style.hpp"
 #include "tools/whitewater/support/file_kind.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

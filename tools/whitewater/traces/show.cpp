@@ -14,7 +14,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"

@@ -12,7 +12,7 @@
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -10,7 +10,7 @@
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/verdict/crash.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {

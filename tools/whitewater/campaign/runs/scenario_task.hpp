@@ -7,7 +7,7 @@
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"
-#include "tools/whitewater/campaign/runs/situation_meter.hpp"
+#include "tools/whitewater/campaign/runs/situations.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
 namespace whitewater::tools {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "scenarios/verdict/tally.hpp"
-#include "tools/whitewater/campaign/runs/situation_meter.hpp"
+#include "tools/whitewater/campaign/runs/situations.hpp"
 
 namespace whitewater::tools {
 

@@ -9,7 +9,7 @@
 #include "kv/linearizability/explain/observed.hpp"
 #include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/transactions.hpp"
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/store_history.hpp"
 #include "tools/whitewater/check/histories/deadline.hpp"
 #include "tools/whitewater/check/histories/initial_value.hpp"

@@ -9,7 +9,7 @@
 
 #include "kv/linearizability/history/history.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/check/histories/initial_value.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

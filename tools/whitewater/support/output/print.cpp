@@ -11,7 +11,7 @@
 #include <cstring>
 
 #include "scenarios/verdict/exit_code.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"

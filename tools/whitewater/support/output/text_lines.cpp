@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/base/lines.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

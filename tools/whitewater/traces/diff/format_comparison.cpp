@@ -10,7 +10,7 @@
 
 #include "sim/base/lines.hpp"
 #include "sim/base/printable.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/traces/diff/diff.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

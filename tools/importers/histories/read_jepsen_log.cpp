@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen_events.hpp"
+#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/jepsen_log_line.hpp"
 #include "tools/importers/histories/parse_data.hpp"
 

@@ -1,6 +1,6 @@
 // Decides whether a violation concerns a term or an entry that a broken rule, listed with
 // `--known`, has put at risk.
-#include "raft/invariants/safety/known_hazards.hpp"
+#include "raft/invariants/safety/known.hpp"
 
 #include <algorithm>
 

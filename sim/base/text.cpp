@@ -1,5 +1,5 @@
 // Decides what is a character by the table in RFC 3629, section 4.
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 #include <algorithm>
 #include <cstdint>

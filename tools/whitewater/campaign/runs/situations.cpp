@@ -1,5 +1,5 @@
 // Follows each server through a run's events, and describes its state at each delivery.
-#include "tools/whitewater/campaign/runs/situation_meter.hpp"
+#include "tools/whitewater/campaign/runs/situations.hpp"
 
 #include <algorithm>
 

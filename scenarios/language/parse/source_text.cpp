@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "scenarios/language/parse/lexer.hpp"
-#include "sim/base/utf8.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

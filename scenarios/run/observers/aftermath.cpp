@@ -1,5 +1,5 @@
 // Tries the order of the commits first, and searches for another one only if that fails.
-#include "scenarios/run/observers/history.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
 
 #include <fmt/format.h>
 
