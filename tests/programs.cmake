@@ -37,8 +37,8 @@ whitewater_test_library(random_history LINKS whitewater::linearizability
 
 # Adds the program NAME_tests and labels its tests NAME, which is the last part of FOLDER. It has
 # every source in FOLDER and below that no earlier target has. The tests that match one of the
-# patterns SLOW are in the tier `ci`. Those that match one of TOGETHER share runs that they cache, so
-# they run in one process, as the test NAME/together.
+# patterns SLOW are in the tier `ci`. Those that match one of TOGETHER share runs that they cache,
+# so they run in one process, as the test NAME/together.
 #
 # Each program takes ten seconds to compile before its first test, so prefer one that exists.
 function(whitewater_test folder)

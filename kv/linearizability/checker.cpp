@@ -5,11 +5,11 @@
 #include <numeric>
 #include <utility>
 
-#include "kv/linearizability/search/decide.hpp"
 #include "kv/linearizability/explain/explain.hpp"
 #include "kv/linearizability/history/key_history.hpp"
+#include "kv/linearizability/search/decide.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,7 +1,7 @@
 // The byte forms of commands and replies.
 #include "kv/store/command.hpp"
 
-#include "sim/base/fixed.hpp"
+#include "sim/base/bytes.hpp"
 
 namespace whitewater::kv {
 

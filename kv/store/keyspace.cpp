@@ -3,7 +3,7 @@
 
 #include <bit>
 
-#include "sim/base/fixed.hpp"
+#include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::kv {

@@ -3,7 +3,7 @@
 
 #include "kv/store/command.hpp"
 #include "raft/interface/consensus.hpp"
-#include "sim/trace/details.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 

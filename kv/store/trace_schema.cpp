@@ -1,7 +1,7 @@
 // The names in a trace of replicas and clients.
 //
-// sim/trace/trace.hpp and trace_schema.hpp describe the kinds. A program that reads traces also needs
-// these special cases:
+// sim/trace/trace.hpp and trace_schema.hpp describe the kinds. A program that reads traces also
+// needs these special cases:
 //
 //   timer_fired  A timer also fires when its cause sets the node's clock back.
 //   deliver      `copy` is 0 for the original, and otherwise counts the duplicates.
@@ -22,15 +22,15 @@
 // With hidden_log, `commit` and `apply` only repeat a server's status, and the numbers of
 // `recovered` mean nothing.
 //
-// observe/message_details.cpp chooses the details of a message, and sim/trace/fault_events.cpp those of
-// a fault. A fault of machines has `nodes`, one of links or messages has `from` and `to`, and a
-// partition has `groups`. An empty set is left out, so a `heal` without `nodes` heals everything.
+// message_details.cpp chooses the details of a message, and sim/trace/fault_events.cpp
+// those of a fault. A fault of machines has `nodes`, one of links or messages has `from` and `to`,
+// and a partition has `groups`. An empty set is left out, so a `heal` without `nodes` heals
+// everything.
 #include "kv/store/trace_schema.hpp"
 
 #include <algorithm>
-#include <utility>
-
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "raft/interface/consensus.hpp"

@@ -132,7 +132,7 @@ struct Answer {
     friend bool operator==(const Answer&, const Answer&) = default;
 };
 
-// -- execution.cpp --------------------------------------------------------------------------------
+// -- transaction_execution.cpp --------------------------------------------------------------------
 
 // Executes the transaction. The caller ends the revision.
 Answer execute(const Transaction& transaction, Keyspace& keys);

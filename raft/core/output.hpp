@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/core/message.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/interface/types.hpp"
 
 namespace whitewater::raft {

@@ -11,7 +11,7 @@
 #include "raft/interface/consensus.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/check_failure.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft::guest {
 

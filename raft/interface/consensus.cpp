@@ -1,6 +1,7 @@
 // The names of messages, and how Effects are cleared.
 #include "raft/interface/consensus.hpp"
-#include "sim/base/printable.hpp"
+
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft {
 

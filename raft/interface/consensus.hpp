@@ -2,13 +2,13 @@
 // (raft/server/server.hpp) implements it, and other implementations can, too.
 #pragma once
 
+#include <any>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
-#include <any>
 #include "raft/interface/observation.hpp"
 #include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
@@ -66,9 +66,10 @@ struct Synced {  // the sync that was requested with this token has ended
 struct Propose {  // append this command to the log; its bytes are valid during the step
     ByteView command;
     ProposalId id{};
-    // Input can't gain an alternative, so this also carries an operation that a guest has declared.
-    // Then `command` is its name, and `id` a random number.
-    bool is_operation = false;
+};
+struct Operate {  // begin an operation that a guest has declared; our Raft has none
+    ByteView name;
+    std::uint64_t random = 0;
 };
 struct ReadRequest {  // find out at which index this read may be served
     ReadId id;
@@ -88,7 +89,7 @@ struct TransferLeadership {
     NodeId to;
 };
 using Input = std::variant<DeadlinePassed, Packet, Synced, Propose, ReadRequest, Compact,
-                           ChangeMembers, TransferLeadership>;
+                           ChangeMembers, TransferLeadership, Operate>;
 
 // -- Outputs --------------------------------------------------------------------------------------
 
@@ -294,7 +295,7 @@ struct Committed {
 struct ConsensusFailure {
     std::string name;        // of the finding: "invariant"
     std::string sentence;    // who did what
-    std::string relation{};  // only for old programs: it follows the name in the signature
+    std::string relation{};  // the guest's own words, from which the ID is derived
     std::string variant{};   // follows the name in the finding's ID, so it never changes
     NodeId server{};         // the one that failed, if that is known
     // If a guest has reported a crash as fields. Then `relation` is its message.

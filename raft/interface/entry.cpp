@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/base/fixed.hpp"
+#include "sim/base/bytes.hpp"
 
 namespace whitewater::raft {
 

@@ -1,6 +1,7 @@
 // The names of observations, as traces print them.
 #include "raft/interface/observation.hpp"
-#include "sim/base/printable.hpp"
+
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft {
 

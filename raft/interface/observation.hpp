@@ -3,8 +3,8 @@
 
 #include <cstddef>
 #include <cstdint>
-
 #include <string>
+
 #include "raft/interface/configuration.hpp"
 #include "raft/interface/types.hpp"
 

@@ -1,6 +1,7 @@
 // The names of Raft's roles.
 #include "raft/interface/types.hpp"
-#include "sim/base/printable.hpp"
+
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft {
 

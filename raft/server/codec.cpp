@@ -1,7 +1,7 @@
 // Encoding and decoding of messages.
 #include "raft/server/codec.hpp"
 
-#include "sim/base/fixed.hpp"
+#include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::raft {

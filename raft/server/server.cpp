@@ -88,6 +88,7 @@ void Server::step(LocalTime now, const Input& input, Effects& effects) {
     std::visit(Overloaded{
                    [&](const Packet& packet) { receive(now, packet, effects); },
                    [&](const Synced& sync) { synced(now, sync, effects); },
+                   [](const Operate&) { CHECK(false, "our Raft declares no operations"); },
                    [&](const auto& event) { core_step(now, event, effects); },
                },
                input);

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/core/raft.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/storage/storage.hpp"
 
 namespace whitewater::raft {

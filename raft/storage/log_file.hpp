@@ -5,9 +5,9 @@
 #include <variant>
 #include <vector>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/core/log.hpp"
 #include "raft/core/output.hpp"
+#include "raft/interface/consensus.hpp"
 #include "raft/storage/meta_file.hpp"
 
 namespace whitewater::raft {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/base/fixed.hpp"
+#include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::raft {

@@ -6,8 +6,8 @@
 #include <variant>
 #include <vector>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/core/output.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/range.hpp"
 

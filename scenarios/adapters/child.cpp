@@ -12,7 +12,6 @@
 #include "raft/interface/consensus.hpp"
 #include "scenarios/verdict/crash.hpp"
 #include "sim/base/activity.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::programs {

@@ -10,12 +10,12 @@
 #include <string_view>
 #include <utility>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/guest/adapter.hpp"
+#include "raft/interface/consensus.hpp"
 #include "scenarios/adapters/pipe_server.hpp"
 #include "scenarios/adapters/program.hpp"
 #include "sim/base/activity.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::programs {
 

@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "raft/guest/call_watcher.hpp"
+#include "raft/guest/adapter.hpp"
 
 namespace whitewater::programs {
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
-#include <memory>
 #include "raft/guest/whitewater.h"
 #include "scenarios/adapters/program.hpp"
 

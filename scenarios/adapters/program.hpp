@@ -10,7 +10,6 @@
 
 #include "scenarios/adapters/child.hpp"
 #include "scenarios/adapters/frame.hpp"
-#include "scenarios/adapters/hello.hpp"
 #include "scenarios/adapters/transport/executable.hpp"
 
 namespace whitewater::programs {

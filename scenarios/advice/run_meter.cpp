@@ -6,7 +6,7 @@
 #include <utility>
 #include <variant>
 
-#include "scenarios/advice/duties/duties.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,9 +10,9 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "raft/invariants/judge/traits.hpp"
-#include "scenarios/verdict/exemption.hpp"
-#include "scenarios/advice/waste/cost_meter.hpp"
 #include "scenarios/advice/budgets/counts.hpp"
+#include "scenarios/advice/waste/cost_meter.hpp"
+#include "scenarios/verdict/exemption.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,25 +4,55 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
-#include "scenarios/explain/stalls/decisions.hpp"
+#include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "scenarios/explain/verify/statements.hpp"
 #include "scenarios/explain/claims/related_violations.hpp"
 #include "scenarios/explain/diverged_state.hpp"
 #include "scenarios/explain/file_story.hpp"
-#include "scenarios/explain/other_version.hpp"
 #include "scenarios/explain/gist.hpp"
 #include "scenarios/explain/guest_log.hpp"
 #include "scenarios/explain/own_state_story.hpp"
-#include "kv/cluster/observers/membership.hpp"
-#include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
+#include "sim/faults/kinds.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 
 namespace {
+
+// Explains the failure of a server that has just opened another version's disk.
+
+// Returns a sentence about the last start of the server that has stopped, or whose store has
+// failed, if that start changed its version. After a power loss, it returns nullopt, because a lost
+// write is as likely a cause.
+std::optional<Sentence> start_in_other_version(const sim::Trace& trace) {
+    if (trace.findings.empty() || trace.findings.front().servers.empty()) return std::nullopt;
+    const sim::TraceFinding& finding = trace.findings.front();
+    if (finding.name != "storage" && finding.name != "downgrade" && finding.name != "failure")
+        return std::nullopt;
+    const NodeId server = finding.servers.front();
+    std::string_view previous;
+    std::string_view version;
+    sim::Seq start = 0;
+    bool has_lost_power = false;
+    for (const sim::Record& event : trace.records) {
+        if (event.node != server) continue;
+        if (event.kind == sim::Kind::crash) has_lost_power = is_power_loss(CrashStyle{event.label});
+        if (event.kind != sim::Kind::boot) continue;
+        previous = std::exchange(version, version_in(trace.details_of(event.seq)));
+        start = event.seq;
+    }
+    if (previous.empty() || previous == version || has_lost_power) return std::nullopt;
+    return Sentence{fmt::format("{} started with the {} version, on the disk of the {} one.",
+                                name_of(server), version, previous),
+                    {start}};
+}
 
 template <class T>
 void add_new(std::vector<T>& list, const std::vector<T>& added) {

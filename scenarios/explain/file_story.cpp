@@ -7,18 +7,68 @@
 #include <map>
 #include <set>
 #include <span>
+#include <string>
+#include <string_view>
 #include <tuple>
+#include <vector>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/file_words.hpp"
-#include "scenarios/explain/state_paths.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 
 namespace {
+
+// Tells the files that hold a server's state from others, such as LevelDB's text file `LOG`.
+
+// We can't read a store's format. But a file counts if the store syncs it, or changes it for a
+// save. The paths must outlive this object.
+class StatePaths {
+  public:
+    void note_start();
+    void note_change(std::string_view path) { changed_.push_back(path); }
+    void note_sync(std::string_view path) { paths_.insert(path); }
+    // The store has reported a save as durable.
+    void note_promise();
+
+    // Returns true if this file, or any below this folder, may hold state. Only a path that the
+    // store had used before some promise can be ruled out, because a new segment has had no save.
+    bool may_hold_state(std::string_view path) const;
+
+  private:
+    std::set<std::string_view> paths_;
+    std::set<std::string_view> from_openings_;  // changed while the store opened
+    std::vector<std::string_view> changed_;     // since the latest promise or start
+    bool has_promised_since_start_ = false;
+};
+
+void StatePaths::note_start() {
+    changed_.clear();
+    has_promised_since_start_ = false;
+}
+
+// The trace doesn't show where the opening of a store ends. LevelDB writes to `LOG` while it opens,
+// and then to `3.log` for the first save. So only the last change before that promise counts.
+void StatePaths::note_promise() {
+    if (!changed_.empty()) {
+        const auto first = has_promised_since_start_ ? changed_.begin() : changed_.end() - 1;
+        paths_.insert(first, changed_.end());
+        from_openings_.insert(changed_.begin(), first);
+    }
+    changed_.clear();
+    has_promised_since_start_ = true;
+}
+
+bool StatePaths::may_hold_state(std::string_view path) const {
+    const std::string folder = std::string(path) + '/';
+    return !from_openings_.contains(path) ||
+           std::any_of(paths_.begin(), paths_.end(), [&](std::string_view known) {
+               return known == path || known.starts_with(folder);
+           });
+}
 
 // One server's file calls, crashes, and promises. A promise is the store's report that a term, a
 // vote, or entries are saved.

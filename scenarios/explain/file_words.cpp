@@ -7,7 +7,7 @@
 #include <array>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 

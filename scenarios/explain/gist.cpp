@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/builder/parts.hpp"
-#include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/diverged_state.hpp"
 #include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "raft/invariants/safety/names.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/diverged_state.hpp"
 
 namespace whitewater::kv {
 

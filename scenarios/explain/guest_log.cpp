@@ -5,9 +5,9 @@
 
 #include <map>
 
-#include "scenarios/explain/file_words.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "sim/base/lines.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/builder/parts.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/file_words.hpp"
 #include "sim/trace/fault_events.hpp"
 

@@ -4,7 +4,6 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/export/export.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"

@@ -9,7 +9,7 @@
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/export/export.hpp"
 #include "scenarios/export/text_buffer.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

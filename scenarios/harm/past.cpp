@@ -7,7 +7,6 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/shrink/liveness_steps.hpp"
 #include "scenarios/shrink/plain_steps.hpp"
 #include "scenarios/swarm/opponent.hpp"
 

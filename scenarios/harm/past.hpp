@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/swarm/opponent_script.hpp"
+#include "scenarios/swarm/opponent.hpp"
 #include "scenarios/verdict/verdict.hpp"
 #include "sim/trace/trace.hpp"
 

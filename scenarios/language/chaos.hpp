@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -79,10 +80,22 @@ struct ChaosClause {
 
 // "chaos rough for 20s", or "chaos for 20s" with clauses on the indented lines below it.
 struct Chaos {
-    std::string profile;               // calm, rough or brutal (profiles.hpp); empty for a block
+    std::string profile;               // calm, rough or brutal; empty for a block
     std::vector<ChaosClause> clauses;  // empty for a profile
     Duration lasting;
     friend bool operator==(const Chaos&, const Chaos&) = default;
 };
+
+// The named chaos profiles: calm, rough, and brutal.
+
+// Returns the names of the profiles, mildest first.
+std::vector<std::string_view> profile_names();
+
+// Returns the clauses of a profile as a chaos block contains them, one per line. Returns an empty
+// text if there is no such profile.
+std::string_view profile_text(std::string_view name);
+
+// Parses the clauses of a profile. REQUIRES: `name` is a profile.
+std::vector<ChaosClause> profile_clauses(std::string_view name);
 
 }  // namespace whitewater::scenarios

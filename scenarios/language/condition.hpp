@@ -1,7 +1,7 @@
 // Conditions: what `await`, `expect`, `always`, and `never` check.
 //
 // Each kind is a struct, whose syntax() is all that the parser, the printer, and the search for
-// misspelled values know about it. runner/conditions/conditions.cpp evaluates it.
+// misspelled values know about it. scenarios/run/conditions evaluates it.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +12,32 @@
 #include <vector>
 
 #include "scenarios/language/feature_table.hpp"
-#include "scenarios/language/outcome.hpp"
 #include "scenarios/language/selector.hpp"
-#include "sim/faults/kinds.hpp"
 #include "sim/base/time.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::scenarios {
+
+// The operations of clients, and how they can end.
+
+enum class OperationKind { put, get, remove, append, cas };  // remove is written "delete"
+
+// An outcome that a step allows for its operation. If none of them matches, the run fails.
+struct Outcome {
+    enum class Kind {
+        ok,
+        value,        // get: `value` was returned
+        none,         // get: the key doesn't exist
+        failed,       // cas: the key didn't have the expected value
+        refused,      // every attempt was refused, so the operation had no effect
+        timeout,      // no answer in time; the operation may or may not take effect
+        any_answer,   // any outcome except `refused` and `timeout`
+        any_outcome,  // the step only waits
+    };
+    Kind kind = Kind::ok;
+    std::string value;
+    friend bool operator==(const Outcome&, const Outcome&) = default;
+};
 
 enum class Comparison { equal, not_equal, less, less_or_equal, greater, greater_or_equal };
 

@@ -1,5 +1,5 @@
 // The clauses of the chaos profiles.
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 
 #include <array>
 #include <string>

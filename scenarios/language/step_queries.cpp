@@ -1,5 +1,5 @@
 // Lists the selectors of each kind of fault.
-#include "scenarios/language/fault_selectors.hpp"
+#include "scenarios/language/step_queries.hpp"
 
 #include <type_traits>
 

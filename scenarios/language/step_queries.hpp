@@ -2,7 +2,9 @@
 #pragma once
 
 #include <variant>
+#include <vector>
 
+#include "scenarios/language/fault.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -43,5 +45,12 @@ inline bool can_be_quality(const Action& action) {
     return std::holds_alternative<Expect>(action) || std::holds_alternative<Watch>(action) ||
            std::holds_alternative<Elect>(action);
 }
+
+// Lists the selectors of a fault step.
+
+// Returns the selectors in the order in which the step names them. A runner must resolve them
+// together, because `rest` depends on the others.
+std::vector<const Selector*> selectors_of(const FaultStep& step);
+std::vector<Selector*> selectors_of(FaultStep& step);
 
 }  // namespace whitewater::scenarios

@@ -63,7 +63,7 @@ struct RowFinder {
         add(row_of(fault).label);
         if (const auto* rot = std::get_if<DiskRots>(&fault)) {
             if (rot->area == DiskRots::Area::snapshot) add("stored snapshot");
-            if (rot->flips_a_bit() && !rot->files.is_empty()) add("in some files");
+            if (!rot->files.is_empty()) add("in some files");
         }
         const auto* fails = std::get_if<DiskFails>(&fault);
         if (fails != nullptr && !fails->files.is_empty()) {

@@ -72,7 +72,7 @@ inline constexpr auto step_rows = [] {
         // Requests
         {"elect", visible_log, "write 'await leader as NAME within 5s', and use that name"},
         {"snapshot", snapshots, "remove the line"},
-        {"do"},  // adapters/options.cpp compares its name with those that the adapter declares
+        {"do"},  // run/setup/options.cpp compares its name with those that the adapter declares
         {"transfer", transfers, "to get another leader, write 'isolate leader for 2s'"},
         {"add", membership, "list the server in 'nodes', and 'crash' it until it should join"},
         {"remove", membership, crash_instead},
@@ -95,7 +95,7 @@ inline constexpr auto step_rows = [] {
         {"one voter", single_voter, keep_voters},
         {"two voters", two_voters, keep_voters},
 
-        // Steps that wait, and clients. adapters/own_state.cpp knows the requests of an adapter.
+        // Steps that wait, and clients. run/setup/guest_raft.cpp knows the requests of an adapter.
         {"wait"}, {"at"}, {"let"}, {"repeat"}, {"chaos"}, {"await"}, {"expect"}, {"always"},
         {"operation"}, {"load"}, {"stop load"},
 

@@ -7,16 +7,16 @@
 #include <filesystem>
 #include <sstream>
 
-#include "scenarios/report/saved/found_files.hpp"
-#include "scenarios/report/saved/upgrade_verdict.hpp"
-#include "scenarios/report/saved/saved_json.hpp"
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/run/storm.hpp"
-#include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/report/result/run_report.hpp"
+#include "scenarios/report/result/trace_judgement.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/saved/found_files.hpp"
+#include "scenarios/report/saved/upgrade_verdict.hpp"
+#include "scenarios/run/storm.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

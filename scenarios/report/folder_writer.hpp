@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/harm/search.hpp"
 #include "scenarios/report/markdown/failure_report.hpp"
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/harm/search.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
 
 namespace whitewater::scenarios {

@@ -4,8 +4,8 @@
 #include <filesystem>
 
 #include "scenarios/explain/events/words.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/trace/files/binary.hpp"
 
 namespace whitewater::scenarios {

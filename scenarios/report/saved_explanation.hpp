@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/report/saved/files.hpp"
 
 namespace whitewater::scenarios {
 

@@ -3,19 +3,15 @@
 
 #include <algorithm>
 
-#include "scenarios/run/observers/stacks.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
+#include "scenarios/run/observers/checked_files.hpp"
+#include "scenarios/run/observers/forgetful_starts.hpp"
+#include "scenarios/run/run_loop.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/steps/unmet_steps.hpp"
 #include "scenarios/run/steps/vacuity_check.hpp"
-#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/run/run_loop.hpp"
-#include "scenarios/run/observers/checked_files.hpp"
-#include "scenarios/run/observers/failed_checks.hpp"
-#include "scenarios/run/observers/figures.hpp"
-#include "scenarios/run/observers/forgetful_starts.hpp"
-#include "scenarios/run/observers/aftermath.hpp"
-#include "scenarios/run/observers/own_files.hpp"
 
 namespace whitewater::scenarios {
 

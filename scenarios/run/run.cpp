@@ -1,16 +1,18 @@
 // Runs a written scenario from its beginning to its end.
 #include "scenarios/run/run.hpp"
 
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/run/audit_order.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/run/run_loop.hpp"
-#include "scenarios/run/observers/trace_header.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
+
+void write_header(const Scenario& scenario, const RunOptions& options, sim::Trace& trace);
+RunResult run_with_audit(const Scenario& scenario, const RunOptions& options);
 
 RunResult run_all_steps(const Scenario& scenario, const RunOptions& options) {
     RunLoop loop(scenario, options);
@@ -19,6 +21,12 @@ RunResult run_all_steps(const Scenario& scenario, const RunOptions& options) {
 }
 
 }  // namespace
+
+RunResult run(const Scenario& scenario, const RunOptions& options) {
+    // Only our own Raft has an audit, and `options.raft` names another one.
+    const bool has_audit = scenario.setup.raft.audit && options.raft.empty() && !options.until;
+    return has_audit ? run_with_audit(scenario, options) : run_to_first_stop(scenario, options);
+}
 
 RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options) {
     if (options.guest != nullptr && &options.guest->as_in(scenario) != options.guest) {
@@ -36,5 +44,61 @@ RunResult run_to_first_stop(const Scenario& scenario, const RunOptions& options)
     }
     return result;
 }
+
+bool starts_with_audit_finding(const RunResult& result) {
+    return !result.findings.empty() && result.findings.front().name.starts_with("audit:");
+}
+
+namespace {
+
+// Notes in a trace what is needed to read it, and to repeat its run.
+void write_header(const Scenario& scenario, const RunOptions& options, sim::Trace& trace) {
+    trace.schema = kv::trace_schema();
+    trace.raft = options.raft;
+    trace.raft_flags = options.raft_flags;
+    trace.known = {options.known.begin(), options.known.end()};
+    trace.fail_on = options.fail_on ? name_of(*options.fail_on) : "";
+    trace.seed = options.seed;
+    trace.scenario_file = scenario.source.file;
+    trace.scenario = print(scenario);
+}
+
+// Returns true if the first finding is a safety violation from a regular checker. Only that may
+// outrank a failed self-check of our Raft, because another verdict would change the exit code.
+bool starts_with_real_check(const RunResult& result) {
+    return result.verdict == Verdict::safety && raft::check_named(result.findings.front().name);
+}
+
+// If the audit fails first, this repeats the run without it, which changes no event. A safety
+// violation that then follows comes first in the result, because it shows the harm. Only the run
+// whose result is returned may be recorded or watched, so the trial runs use `unseen`.
+RunResult run_with_audit(const Scenario& scenario, const RunOptions& options) {
+    RunOptions unseen = options;
+    unseen.trace = nullptr;
+    unseen.recording = nullptr;
+    unseen.watch = nullptr;
+    const bool is_seen = options.trace != nullptr || options.recording != nullptr || options.watch;
+    RunResult audited = run_to_first_stop(scenario, unseen);
+    if (starts_with_audit_finding(audited)) {
+        Scenario without_audit = scenario;
+        without_audit.setup.raft.audit = false;
+        RunResult unaudited = run_to_first_stop(without_audit, unseen);
+        if (starts_with_real_check(unaudited)) {
+            // Runs are deterministic, so this repeats the same run for the trace or the watcher.
+            if (is_seen) unaudited = run_to_first_stop(without_audit, options);
+            unaudited.findings.push_back(audited.findings.front());
+            if (options.trace == nullptr) return unaudited;
+            // The trace gets the scenario as it was written, with the audit, so a replay does the
+            // same.
+            options.trace->scenario = print(scenario);
+            set_findings(*options.trace, unaudited.findings);
+            return unaudited;
+        }
+    }
+    if (is_seen) return run_to_first_stop(scenario, options);
+    return audited;
+}
+
+}  // namespace
 
 }  // namespace whitewater::scenarios

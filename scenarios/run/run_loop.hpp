@@ -8,15 +8,15 @@
 #include <vector>
 
 #include "scenarios/bugs/planted.hpp"
-#include "scenarios/run/steps/fitted_scenario.hpp"
 #include "scenarios/run/liveness/liveness_phase.hpp"
-#include "scenarios/run/setup/run_options.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "scenarios/run/observers/feature_watch.hpp"
 #include "scenarios/run/observers/state_differences.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/run_options.hpp"
+#include "scenarios/run/steps/fitted_scenario.hpp"
 #include "scenarios/run/steps/step_runner.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {
@@ -70,7 +70,7 @@ class RunLoop {
     bool is_finished();
     bool is_interrupted();
 
-    // These are in recovery.cpp.
+    // The liveness phase, and the checks that follow it
     bool begin_liveness_phase(const Setup& setup);
     void check_liveness();
     void look_for_known_stall();

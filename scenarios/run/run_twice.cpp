@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
+#include "scenarios/run/run.hpp"
 #include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "scenarios/run/run.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -44,12 +44,6 @@ std::optional<std::string> first_difference(const sim::Trace& first, const sim::
     if (first.fingerprint != second.fingerprint)
         return "in their fingerprints, although all events are equal";
     return std::nullopt;
-}
-
-bool was_interrupted(const RunResult& result) {
-    return std::any_of(result.findings.begin(), result.findings.end(), [](const Finding& finding) {
-        return finding.verdict == Verdict::interrupted;
-    });
 }
 
 RunResult run_twice(const Scenario& scenario, const RunOptions& options) {

@@ -3,8 +3,9 @@
 
 #include <algorithm>
 #include <exception>
-#include "scenarios/verdict/findings.hpp"
+
 #include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

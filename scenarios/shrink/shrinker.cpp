@@ -5,13 +5,13 @@
 #include <utility>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/observers/forgetful_starts.hpp"
 #include "scenarios/shrink/convincing.hpp"
-#include "scenarios/shrink/liveness_steps.hpp"
-#include "scenarios/shrink/simpler.hpp"
+#include "scenarios/shrink/draft.hpp"
+#include "scenarios/shrink/plain_steps.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "scenarios/shrink/draft.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

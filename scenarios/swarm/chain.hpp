@@ -56,7 +56,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/swarm/opponent_script.hpp"
+#include "scenarios/swarm/opponent.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {

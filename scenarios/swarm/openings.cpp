@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
-#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/swarm/opponent.hpp"
 #include "scenarios/swarm/shares.hpp"
 

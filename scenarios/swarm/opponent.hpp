@@ -6,11 +6,130 @@
 // minority gets, leaders that return, and messages of earlier terms and lives.
 #pragma once
 
-#include <cstdint>
+#include <fmt/format.h>
 
-#include "scenarios/swarm/opponent_script.hpp"
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/swarm/draws.hpp"
 
 namespace whitewater::scenarios {
+
+// The steps that an opponent writes, and what it expects the cluster to look like after them.
+
+// The state that the opponent expects the cluster to be in after the steps so far.
+struct ExpectedCluster {
+    struct ExpectedServer {
+        std::uint64_t log = 0;  // a higher number is a more up-to-date log
+        NodeSet voters;         // of the configuration that it uses
+    };
+
+    // Creates the position of a fresh cluster.
+    explicit ExpectedCluster(const Setup& setup);
+
+    ExpectedServer& operator[](NodeId id) { return servers[id.value]; }
+    const ExpectedServer& operator[](NodeId id) const { return servers[id.value]; }
+    NodeSet followers_of(NodeId id) const { return (*this)[id].voters - NodeSet::of(id); }
+    // Returns the voters whose logs let them vote for the candidate (§3.6.1).
+    NodeSet supporters_of(NodeId candidate) const;
+    std::uint32_t majority_for(NodeId id) const { return (*this)[id].voters.size() / 2 + 1; }
+    // Notes that the leader appends something, and that these servers get its whole log.
+    void replicate(NodeSet to);
+
+    std::array<ExpectedServer, max_nodes + 1> servers{};
+    NodeId leader = node(1);
+    NodeId previous = node(1);  // the leader before it
+};
+
+// A builder for the steps of a scenario. The steps wait for the real cluster where timing matters:
+// for an election, a message, or an answer. But `position` is only a guess, so they need `lenient
+// on`. A wrong guess can't cause a false alarm, because a correct Raft survives these steps in any
+// state.
+class Script {
+  public:
+    // The steps use only the clients from `first_client` on, and none of the `missing` features.
+    Script(const Draws& draws, const Setup& setup, std::set<Feature> missing,
+           std::uint32_t first_client = 1);
+
+    const std::string& text() const { return text_; }
+    const Setup& setup() const { return setup_; }
+    NodeSet servers() const { return NodeSet::first(setup_.machines()); }
+    NodeSet reached() const { return reached_; }  // the group of the last connect_only()
+    bool may_use(Feature feature) const { return !missing_.contains(feature); }
+    std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
+    bool has_leases() const { return setup_.raft.reads == ReadMethod::lease; }
+    bool may_freeze_clocks() const;
+    Duration trip() const;  // the time for a request and its answer, with syncs
+    // Returns the time in which all followers hear from the leader: a heartbeat and a round trip.
+    Duration round() const { return setup_.raft.heartbeat + trip(); }
+    Duration timeout() const { return setup_.raft.election.max; }
+
+    // -- Random choices. Each call makes a new one, so never make two in one expression ----------
+    Draws draw();
+    // Returns whether to use a tactic now. One in `rarity` scripts has the tactic, and uses it half
+    // of the time.
+    bool uses_tactic(std::string_view tactic, std::uint64_t rarity);
+    // Returns one of these servers, or of all if there are none.
+    NodeId one_of(NodeSet some);
+    // Returns `group` with random servers of `from` added, until it has `size` of those or there
+    // are no more.
+    NodeSet random_superset(NodeSet group, NodeSet from, std::uint32_t size);
+
+    // -- Steps ------------------------------------------------------------------------------------
+    template <class... Values>
+    void add(fmt::format_string<Values...> step, Values&&... values) {
+        text_ += fmt::format(step, std::forward<Values>(values)...) + "\n";
+    }
+    void wait(Duration time);
+    void wait_up_to(Duration time);
+    // Waits until the `count`-th message of this kind is on its way.
+    void await_message(std::string_view kind, std::uint32_t count);
+    // Lets only the servers in `group` communicate. The others are partitioned, crashed, or paused.
+    void connect_only(NodeSet group);
+    // Ends all faults but those of clocks.
+    void repair();
+    void reboot(NodeSet who);
+    // Delays the syncs that the server begins within the next round trip.
+    void delay_syncs(NodeId id, Duration by);
+    void elect(NodeId candidate);
+    // Stops the leader's clock, so it doesn't step down for lack of a quorum. Does nothing unless
+    // may_freeze_clocks().
+    void freeze_clock(NodeId leader);
+    // Makes the election timeout of a server expire soon.
+    void hasten_election(NodeId id);
+
+    // Whether the script waits for a client's answer. With `via` = nobody, the client asks the
+    // latest leader.
+    enum class Answer : std::uint8_t { awaited, ignored };
+    // Adds a `put` whose value is padded to at least `size` bytes.
+    void write(NodeId via, Answer answer, std::uint32_t size = 0);
+    void read(NodeId via, Answer answer);
+
+    ExpectedCluster position;
+
+  private:
+    enum class Exclusion : std::uint8_t { partition, isolation, crash, pause };
+
+    void operate(const std::string& operation, NodeId via, Answer answer);
+
+    Draws draws_;
+    Setup setup_;
+    std::set<Feature> missing_;
+    std::uint32_t first_client_;
+    Exclusion exclusion_;
+    NodeSet reached_;
+    std::string text_;
+    std::uint32_t choices_ = 0;
+    std::uint32_t operations_ = 0;
+};
+
+// Returns the scenario with the setup and the steps of the script.
+Scenario game_of(const Script& script);
 
 // The number of clients with which the scripted attacks work best.
 inline constexpr std::uint32_t clients_of_opponent = 6;

@@ -1,5 +1,5 @@
 // Writes the basic steps of an opponent.
-#include "scenarios/swarm/opponent_script.hpp"
+#include "scenarios/swarm/opponent.hpp"
 
 #include <algorithm>
 

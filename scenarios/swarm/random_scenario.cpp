@@ -3,20 +3,101 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/options.hpp"
 #include "scenarios/swarm/chain.hpp"
 #include "scenarios/swarm/openings.hpp"
 #include "scenarios/swarm/opponent.hpp"
 #include "scenarios/swarm/rot.hpp"
 #include "scenarios/swarm/shares.hpp"
-#include "scenarios/swarm/upgrades.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
+
+// Mixes a rolling upgrade into a random scenario.
+//
+// Two versions can disagree in two places. The new one may misread the old one's disk, so servers
+// are upgraded late, with snapshots, changes of members, and torn writes behind them. Or they may
+// misread each other's messages, so the cluster also stays mixed for long, often to the end.
+//
+// No server is downgraded, because many Rafts don't promise that an old version can read a new
+// disk.
+
+std::vector<NodeId> order_of_upgrades(const Draws& draws, const Setup& setup, const Swarm& swarm) {
+    std::vector<NodeId> order;
+    for (const NodeId id : NodeSet::first(setup.machines())) {
+        const std::size_t place = draws[name_of(id)].index_below(order.size() + 1);
+        order.insert(order.begin() + static_cast<std::ptrdiff_t>(place), id);
+    }
+    // Once all members of etcd run 3.7, the cluster moves to that version, and rightly refuses a
+    // newcomer that runs 3.6. So a whole server's newcomers go first.
+    if (swarm.missing.contains(Feature::visible_log))
+        std::stable_partition(order.begin(), order.end(),
+                              [&setup](NodeId id) { return id.value > setup.nodes; });
+    const bool stays_mixed = setup.nodes > 1 && draws["stays mixed"].one_in(2);
+    if (stays_mixed) order.resize(order.size() - draws["old servers"].between(1, setup.nodes - 1));
+    return order;
+}
+
+// Returns `count` sorted positions among the steps, outside of `repeat` blocks.
+std::vector<std::size_t> positions_of_upgrades(const Draws& draws, const std::vector<Step>& steps,
+                                               std::size_t count) {
+    enum class Pace : std::uint8_t { rolling, early, all_at_once };
+    using enum Pace;
+    const Pace pace = draws["pace"].any_of({rolling, rolling, rolling, early, early, all_at_once});
+    std::vector<std::size_t> positions;
+    for (std::size_t i = 0; i < count; ++i) {
+        const Draws draw = draws[pace == all_at_once ? "all" : std::to_string(i)];
+        std::size_t position = draw.index_below(steps.size() + 1);
+        if (pace == early && 2 * i < count) position /= 8;
+        while (position < steps.size() && steps[position].depth > 0) ++position;
+        positions.push_back(position);
+    }
+    std::sort(positions.begin(), positions.end());
+    return positions;
+}
+
+// Returns the steps for one server. If it crashes first, the new version has to recover what the
+// old one has left half written.
+std::vector<Step> upgrade_of(NodeId server, const Draws& draws) {
+    Selector who;
+    who.items.emplace_back().node = server;
+    who.items.back().pick = Pick::node;
+    std::vector<Step> steps;
+    if (draws["crash"][name_of(server)].one_in(4)) {
+        FaultStep crash;
+        crash.fault = OnMachines{who, Crash{}};
+        crash.is_precaution = true;
+        steps.emplace_back().action = crash;
+    }
+    steps.emplace_back().action = Administration{Administration::Kind::upgrade, who};
+    return steps;
+}
+
+// Returns the scenario with `upgrade` steps between its own, unless it has some already.
+Result<Scenario> with_upgrades(Scenario scenario, const Swarm& swarm, std::uint64_t seed) {
+    if (mixes_versions(scenario)) return scenario;
+    const Draws draws(Key(seed).with("swarm").with("upgrades"));
+    std::vector<Step>& steps = scenario.steps;
+    const std::vector<NodeId> order = order_of_upgrades(draws["order"], scenario.setup, swarm);
+    const std::vector<std::size_t> positions = positions_of_upgrades(draws, steps, order.size());
+    // The last one goes in first, so that the other positions stay valid.
+    for (std::size_t i = order.size(); i-- > 0;) {
+        const std::vector<Step> upgrade = upgrade_of(order[i], draws);
+        const auto place = steps.begin() + static_cast<std::ptrdiff_t>(positions[i]);
+        steps.insert(place, upgrade.begin(), upgrade.end());
+    }
+    label(scenario);
+    return parse(print(scenario), scenario.source.file);
+}
 
 // The random steps either follow those of the base, or begin between two of them.
 std::vector<Step> interleaved(std::vector<Step> base, std::vector<Step> random,
@@ -292,6 +373,32 @@ Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
           to_text(scenario.errors().front()));
     scenario.value().source.is_random = true;
     return std::move(scenario.value());
+}
+
+// Describes a guest to the swarm.
+
+void fit_to_guest(Swarm& swarm, const GuestRaft& guest) {
+    if (guest.mixed() != nullptr) return fit_to_guest(swarm, *guest.mixed());
+    swarm.has_upgrades = guest.is_mixed();
+    swarm.fixed.merge(guest.fixed_settings());
+    swarm.missing = guest.unsupported_features(swarm.base.setup);
+    swarm.options = option_choices(guest.adapter());
+    swarm.operations = guest.adapter().operations();
+    swarm.min_election = guest.min_election_timeout();
+    swarm.min_heartbeat = guest.min_heartbeat();
+    swarm.min_heartbeats_per_election = guest.min_heartbeats_per_election();
+    swarm.has_files = guest.has_files(swarm.base.setup);
+    if (swarm.has_files) swarm.checked_files = guest.checked_files();
+    if (const char* option = guest.adapter().functions().rot_option) swarm.rot_option = option;
+    swarm.has_threads = guest.has(Feature::threads);
+    swarm.can_force_cluster = guest.has(Feature::forced_cluster);
+    swarm.can_shut_down = guest.adapter().supports(WW_SUPPORTS_SHUTDOWN);
+    swarm.applies_late = guest.adapter().supports(WW_SUPPORTS_LATE_APPLYING);
+    if (!guest.has(Feature::sessions)) swarm.fixed.insert(Setting::raft_session_expiry);
+    // No permanent loss for a guest that uses TCP streams. Each lost segment stalls its stream,
+    // which adds a latency that our time limits don't allow for. Chaos still drops messages for a
+    // while.
+    if (guest.adapter().supports(WW_SUPPORTS_STREAMS)) swarm.fixed.insert(Setting::network_loss);
 }
 
 }  // namespace whitewater::scenarios

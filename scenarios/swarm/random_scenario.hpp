@@ -3,7 +3,7 @@
 // Each scenario leaves out most kinds of faults, and repeats the others at its own pace. Together,
 // such scenarios find more than a single one with all faults, where each hides the consequences of
 // the others (Groce et al., "Swarm Testing", 2012). Other scenarios are chains of operations
-// (chains/chain.hpp), are the games of an opponent (opponent/opponent.hpp), or begin like one of
+// (chain.hpp), are the games of an opponent (opponent.hpp), or begin like one of
 // the library (openings.hpp). Long ones are drawn less often (shares.hpp).
 #pragma once
 

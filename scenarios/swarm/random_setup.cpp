@@ -6,7 +6,7 @@
 
 #include "scenarios/language/parse/grammar.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 #include "sim/base/check.hpp"
 

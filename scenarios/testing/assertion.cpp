@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "scenarios/explain/events/words.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::testing {
 

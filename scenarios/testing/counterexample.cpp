@@ -6,16 +6,16 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <string>
 
+#include "scenarios/explain/events/words.hpp"
+#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/report/folder_writer.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
-#include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/report/saved/saved_defaults.hpp"
-#include "scenarios/explain/events/words.hpp"
-#include "scenarios/language/vocabulary.hpp"
+#include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
-#include "scenarios/testing/shrink_progress.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "sim/trace/files/binary.hpp"
 
@@ -195,6 +195,19 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
     message += fmt::format("  view it with\n    whitewater view {}\n", shell_word(folder));
     return message + fmt::format("  reproduce it with\n    {}\n", origin.test_command);
+}
+
+// Counts the runs of a shrinker, and prints them now and then.
+
+void ShrinkProgress::count_run(Clock::time_point now) {
+    constexpr std::chrono::seconds interval{3};
+    if (runs_ == 0) last_line_ = now;
+    ++runs_;
+    if (now - last_line_ < interval) return;
+    last_line_ = now;
+    std::string line = fmt::format("  shrinking: {} runs so far", runs_);
+    if (steps_) line += fmt::format(", {} step{} left", *steps_, *steps_ == 1 ? "" : "s");
+    fmt::print(stderr, "{}\n", line);
 }
 
 }  // namespace whitewater::testing

@@ -1,15 +1,18 @@
 // Finds the failure of a test, and gives it a folder and a command that repeats it.
 #pragma once
 
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
 
 #include "scenarios/report/saved/files.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/triage/project/retry.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::testing {
 
@@ -54,5 +57,21 @@ struct FailedTest {
 // shrunk run, its scenario, its ID, and the command that repeats it.
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const FailedTest& test);
+
+// Tells the user that a failure is being shrunk, which may take minutes.
+
+// Prints a line to standard error every few seconds.
+class ShrinkProgress {
+  public:
+    using Clock = std::chrono::steady_clock;
+
+    void count_run(Clock::time_point now = Clock::now());
+    void note_steps(std::size_t steps) { steps_ = steps; }
+
+  private:
+    Clock::time_point last_line_;
+    std::uint64_t runs_ = 0;
+    std::optional<std::size_t> steps_;  // of the shortest scenario so far
+};
 
 }  // namespace whitewater::testing

@@ -6,15 +6,14 @@
 #include <algorithm>
 
 #include "scenarios/explain/events/words.hpp"
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/verdict/judge.hpp"
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
-#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::test::detail {
 

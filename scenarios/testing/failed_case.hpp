@@ -6,8 +6,8 @@
 #include <string>
 #include <whitewater/detail/property_search.hpp>
 
-#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/case_source.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::test::detail {
 

@@ -7,9 +7,10 @@
 #include <vector>
 #include <whitewater/detail/scenario_tests.hpp>
 
+#include "kv/cluster/cluster.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::testing {
@@ -58,3 +59,25 @@ class FurtherKnownIds {
 };
 
 }  // namespace whitewater::testing
+
+namespace whitewater::test::detail {
+
+// Lets a test run the Raft that whitewater.toml names.
+
+// While this object lives, the project's Raft is under test, unless the program has chosen another.
+class ProjectRaft {
+  public:
+    ProjectRaft();
+    ~ProjectRaft();
+    ProjectRaft(const ProjectRaft&) = delete;
+    ProjectRaft& operator=(const ProjectRaft&) = delete;
+
+    // Returns why that Raft can't be tested, or "".
+    const std::string& mistake() const { return mistake_; }
+
+  private:
+    bool is_in_use_ = false;
+    std::string mistake_;
+};
+
+}  // namespace whitewater::test::detail

@@ -12,12 +12,11 @@
 #include <whitewater/detail/scenario_tests.hpp>
 
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/verdict/tally.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/counterexample.hpp"
-#include "scenarios/testing/project_raft.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
+#include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::testing {
 

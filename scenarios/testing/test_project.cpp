@@ -4,9 +4,9 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "scenarios/triage/known_causes.hpp"
 #include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/testing/counterexample.hpp"
+#include "scenarios/triage/known_causes.hpp"
 
 namespace whitewater::testing {
 

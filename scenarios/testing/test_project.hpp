@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/triage/project/retry.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/triage/project/retry.hpp"
 
 namespace whitewater::scenarios {
 class KnownCauses;

@@ -32,7 +32,7 @@
 //    ID is new, and the base has never had that ID. This requires that the base can run its
 //    scenario. Otherwise, an undecided suspect with a negative score is old. All other suspects
 //    stay unattributed, which makes the test undecided unless an old bug can explain them
-//    (scenarios/verdict/rare_failures.hpp).
+//    (scenarios/verdict/excuses.hpp).
 //
 // If the project has no base, but lists the bugs of a bundled library, that library's release
 // stands in for one. It repeats only failed runs, because a sample of the others would more than

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "scenarios/triage/trial_repeater.hpp"
+#include "scenarios/triage/version.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,7 +1,7 @@
 // Owns the classification of each failure, from its first run to the summary.
 //
 // It asks only one kind of question, a trial: does this variant of the Raft reproduce this failure
-// in this scenario (trial_outcome.hpp)? The classifications are rules over the answers:
+// in this scenario (same_failure.hpp)? The classifications are rules over the answers:
 //
 //     known                              known_causes.hpp; without a base, also bug_list.hpp
 //     new, old, or unattributed          base_rules.cpp; without a base or a release that stands in
@@ -36,13 +36,13 @@
 #include <vector>
 
 #include "scenarios/report/saved/upgrade_verdict.hpp"
+#include "scenarios/shrink/shrinker.hpp"
 #include "scenarios/triage/bug_list.hpp"
 #include "scenarios/triage/change_effects.hpp"
 #include "scenarios/triage/comparison.hpp"
 #include "scenarios/triage/known_causes.hpp"
-#include "scenarios/triage/variants.hpp"
-#include "scenarios/shrink/shrinker.hpp"
-#include "scenarios/verdict/rare_failures.hpp"
+#include "scenarios/triage/version.hpp"
+#include "scenarios/verdict/excuses.hpp"
 
 namespace whitewater::scenarios {
 
@@ -177,7 +177,7 @@ class FailureClassifier {
                                         std::uint64_t budget);
     bool only_looks_known(const FailedRun& failed);
 
-    // In shrinking_rules.cpp
+    // For the shrinker
     bool has_slipped(const FailedRun& failed, const Shrunk& shrunk);
 
     Variants& variants_;

@@ -5,6 +5,7 @@
 // versions, the symptom's ID may differ in two ways, which this file knows.
 #pragma once
 
+#include <cstdint>
 #include <set>
 #include <string>
 #include <utility>
@@ -45,5 +46,19 @@ class FailureMatcher {
     // Pairs of IDs that name the same crash, in the changed version and in the old one.
     std::set<std::pair<std::string, std::string>> equivalent_crash_ids_;
 };
+
+// The answer to the one question of triage: does this version reproduce this failure in this run?
+
+enum class TrialOutcome : std::uint8_t {
+    reproduced,
+    not_reproduced,
+    inconclusive,  // another failure or a limit of ours ended the run before it could tell
+};
+
+// Returns what the run shows about `failure`, a finding from another run of the scenario.
+TrialOutcome outcome_of(const RunResult& run, const Finding& failure);
+
+// Returns true if a limit of ours has ended the run or one of its checks.
+bool has_reached_a_limit(const RunResult& run);
 
 }  // namespace whitewater::scenarios

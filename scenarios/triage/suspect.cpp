@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "scenarios/triage/trial_outcome.hpp"
+#include "scenarios/triage/same_failure.hpp"
 
 namespace whitewater::scenarios {
 

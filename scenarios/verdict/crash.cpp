@@ -9,8 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 
 #include "scenarios/verdict/crash.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,6 +10,8 @@
 //   8. Our limits are no evidence. A run that we cut short is undecided.
 #include "scenarios/verdict/excuses.hpp"
 
+#include <fmt/format.h>
+
 namespace whitewater::scenarios {
 
 namespace {
@@ -133,7 +135,7 @@ constexpr ExcuseRow excuse_table[] = {
      .test_of_broken_raft = "Verdicts.test_a_bug_with_the_id_of_an_old_one_is_red",
      .test_of_correct_raft = "Verdicts.test_another_timing_is_green_although_it_moves_an_old_bug"},
 
-    // rare_failures.hpp says why this one has neither evidence nor consent.
+    // excuses.hpp says why this one has neither evidence nor consent.
     {.ids = "base.unattributed",
      .ground = neither,
      .when = "a comparison is inconclusive, and the change can have moved an old bug to that seed",
@@ -320,6 +322,16 @@ bool is_listed_excuse(std::string_view id) {
             if (pattern.ends_with('*') ? id.starts_with(stem) : id == pattern) return true;
         }
     return false;
+}
+
+// Asks whether there are old bugs, and whether the change has altered enough runs to move one.
+
+std::string why_no_old_bug_explains(const SignsOfOldBugs& signs) {
+    constexpr std::uint64_t least_altered_percent = 2;
+    if (!signs.has_old_failure) return "the test found no pre-existing or known failure";
+    if (100 * signs.altered >= least_altered_percent * signs.repeated) return {};
+    return fmt::format("the change altered only {} of {} passing runs", signs.altered,
+                       signs.repeated);
 }
 
 }  // namespace whitewater::scenarios

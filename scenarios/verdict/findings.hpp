@@ -1,13 +1,13 @@
 // Makes findings from what the checkers report, and stores them in traces.
 #pragma once
 
+#include <array>
 #include <exception>
 #include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include <array>
 #include "kv/linearizability/checker.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/invariants/safety/findings.hpp"
@@ -70,5 +70,21 @@ inline constexpr std::array<std::string_view, 7> recovery_ids{
     "recovery.no_leader",     "recovery.no_service",
     "recovery.no_reads",      "recovery.open_request",
     "recovery.no_convergence"};
+
+// Names the subcase of a finding, and restores it from a file.
+
+// Returns the word for the JSON field "subcase".
+std::string_view name_of(Subcase subcase);
+
+// Returns the subcase of a finding that was read from a file. `name` is its field "subcase". Traces
+// and older folders have no such field, so with an empty name, the stored sentence decides.
+Subcase stored_subcase(const Finding& finding, std::string_view name = {});
+
+// Returns the headline of a violation. Two checks speak of a write, but they also fail if libraft
+// loses the entry of "get x", in a run in which nobody writes.
+std::string_view headline_of(raft::Check check, Subcase subcase);
+// Returns the headline of this violation of `check`. The check's own may be false of it: if n1 wins
+// term 3 twice, that term doesn't have "two leaders".
+std::string_view headline_of(raft::Check check, const Finding& violation);
 
 }  // namespace whitewater::scenarios

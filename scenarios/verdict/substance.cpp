@@ -8,7 +8,7 @@
 
 #include "scenarios/verdict/excuses.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,14 +1,14 @@
 // Judges whether many runs together have tested anything, and says what they have left out.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <set>
 #include <string>
-
-#include <array>
 #include <string_view>
+
 #include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 #include <set>
 
 #include "scenarios/verdict/judge.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "raft/interface/types.hpp"
 #include "raft/invariants/judge/fact_set.hpp"
 #include "raft/invariants/safety/names.hpp"
-#include "raft/interface/types.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/time.hpp"
 #include "sim/trace/trace.hpp"
@@ -51,8 +51,8 @@ enum class Subcase : std::uint8_t {
 // One thing that went wrong in a run.
 struct Finding {
     Verdict verdict{};
-    std::string name;       // what failed: "election_safety", "await", "invariant:raft/core/log.cpp"
-    std::string sentence;   // what happened
+    std::string name;      // what failed: "election_safety", "await", "invariant:raft/core/log.cpp"
+    std::string sentence;  // what happened
     std::string signature;  // what earlier versions printed in place of the ID
     Time at;
     sim::Seq event = 0;  // the event at which it was detected
@@ -78,6 +78,10 @@ struct Finding {
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;
+    }
+    // Returns true if a file of this or an earlier release may have stored the finding as `word`.
+    bool is_stored_as(const std::string& word) const {
+        return word == id || word == signature || was_called(word);
     }
 };
 

@@ -15,7 +15,8 @@ class CheckFailure : public std::logic_error {
     // The source file of the check, relative to the project: "raft/core/log.cpp".
     const std::string& file() const { return file_; }
     int line() const { return line_; }
-    // Says what is wrong, without the place. what() starts with the place: "raft/core/log.cpp:12: ...".
+    // Says what is wrong, without the place. what() starts with the place: "raft/core/log.cpp:12:
+    // ...".
     const std::string& sentence() const { return sentence_; }
     // The source text of the condition, which identifies the check. It may be empty.
     const std::string& condition() const { return condition_; }

@@ -1,7 +1,7 @@
 // Matches and prints patterns of files.
-#include "sim/base/file_pattern.hpp"
+#include "sim/base/file_change.hpp"
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater {
 

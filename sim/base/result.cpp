@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater {

@@ -1,9 +1,14 @@
-// Functions for UTF-8 text that never split a character.
+// Functions for text from outside: UTF-8, control characters, and lines.
 #pragma once
 
+#include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
+#include <string>
 #include <string_view>
+#include <vector>
 
 namespace whitewater {
 
@@ -34,5 +39,64 @@ std::string_view first_characters(std::string_view text, std::size_t count);
 // character.
 std::string_view utf8_prefix(std::string_view text, std::size_t max_bytes);
 std::string_view utf8_suffix(std::string_view text, std::size_t max_bytes);
+
+// Makes text from outside safe to print on a terminal.
+
+// Returns `text` with everything escaped that could control a terminal. Newlines, tabs, and
+// carriage returns become \n, \t, and \r. Other control characters (ASCII and U+0080 to U+009F)
+// and those that change the writing direction become \xNN. So do all bytes above 0x7E if `text`
+// isn't UTF-8.
+std::string printable(std::string_view text);
+
+// Does the same, but keeps newlines and tabs. Use it for text that has several lines on purpose.
+std::string printable_lines(std::string_view text);
+
+// Returns whether `character` could control a terminal or change the writing direction. REQUIRES:
+// it is one UTF-8 character, or one byte.
+bool controls_terminal(std::string_view character);
+
+// Returns the name of an enum's value. `names` has the order of the enum, which ends with `last`.
+// Returns "?" for any other number, which a damaged trace may contain.
+template <auto last, std::size_t count>
+constexpr const char* name_in(const std::array<const char*, count>& names, decltype(last) value) {
+    static_assert(count == static_cast<std::size_t>(last) + 1, "each value needs one name");
+    return value <= last ? names[static_cast<std::size_t>(value)] : "?";
+}
+
+// Splits and searches the log output of another Raft. It avoids iostreams, which would add 30 KB to
+// the WebAssembly build.
+
+// Removes the first line and its line break from the text, and returns the line.
+inline std::string_view take_line(std::string_view& text) {
+    const std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    return line;
+}
+
+// Returns views of `text`, without the line breaks.
+inline std::vector<std::string_view> lines_of(std::string_view text) {
+    std::vector<std::string_view> lines;
+    while (!text.empty()) lines.push_back(take_line(text));
+    return lines;
+}
+
+// Returns the line without its digits. A library that retries logs the same line again and again,
+// and only its times and counters differ.
+inline std::string without_digits(std::string_view line) {
+    std::string form(line);
+    std::erase_if(form, [](char c) { return c >= '0' && c <= '9'; });
+    return form;
+}
+
+inline bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+    return std::any_of(parts.begin(), parts.end(), [text](std::string_view part) {
+        return text.find(part) != std::string_view::npos;
+    });
+}
+
+inline bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> parts) {
+    return std::any_of(parts.begin(), parts.end(),
+                       [text](std::string_view part) { return text.starts_with(part); });
+}
 
 }  // namespace whitewater

@@ -4,8 +4,7 @@
 #include <algorithm>
 #include <tuple>
 #include <utility>
-
-#include "sim/chaos/choose_nodes.hpp"
+#include <vector>
 
 namespace whitewater::sim {
 
@@ -129,6 +128,17 @@ std::vector<Fault> ChaosDraw::draw_faults(const ChaosPartition& chaos) const {
         partition.groups = {chosen, others};
     }
     return {partition};
+}
+
+// Ranks the nodes by their random bits.
+
+NodeSet choose_nodes(NodeSet nodes, std::uint64_t count, Key key) {
+    std::vector<std::pair<std::uint64_t, NodeId>> ranked;
+    for (const NodeId id : nodes) ranked.emplace_back(key.with(id.value).bits(), id);
+    std::sort(ranked.begin(), ranked.end());
+    NodeSet chosen;
+    for (std::size_t i = 0; i < ranked.size() && i < count; ++i) chosen.insert(ranked[i].second);
+    return chosen;
 }
 
 }  // namespace whitewater::sim

@@ -4,6 +4,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/base/ids.hpp"
+#include "sim/base/prng.hpp"
 #include "sim/chaos/injector.hpp"
 
 namespace whitewater::sim {
@@ -30,5 +32,11 @@ struct ChaosDraw {
 
     NodeSet expendable(const OnMachines& on) const;
 };
+
+// Chooses nodes at random.
+
+// Returns `count` of the nodes, or all if there are fewer. Each node has random bits of its own,
+// and the smallest win. So adding or removing a node that isn't chosen changes nothing.
+NodeSet choose_nodes(NodeSet nodes, std::uint64_t count, Key key);
 
 }  // namespace whitewater::sim

@@ -8,12 +8,12 @@
 #include <variant>
 #include <vector>
 
-#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/fault.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/world/world.hpp"
 
 namespace whitewater::sim {

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "sim/base/check.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater {
 
@@ -46,6 +46,9 @@ DiskFails without_amounts(const DiskFails& fails) {
 DiskRots without_amounts(const DiskRots& rot) {
     return {rot.area};
 }
+DiskLoses without_amounts(const DiskLoses& loss) {
+    return {loss.part};
+}
 
 template <class Variant>
 const FaultRow& find_row(const Variant& fault) {
@@ -73,8 +76,10 @@ std::string amount_of(const DiskFails& fails) {
     return text;
 }
 std::string amount_of(const DiskRots& rot) {
-    if (rot.flips_a_bit()) return rot.files.is_empty() ? "" : "in " + rot.files.in_quotes();
-    return rot.files.in_quotes() + (rot.bytes == 0 ? "" : fmt::format(" by {}", rot.bytes));
+    return rot.files.is_empty() ? "" : "in " + rot.files.in_quotes();
+}
+std::string amount_of(const DiskLoses& loss) {
+    return loss.files.in_quotes() + (loss.bytes == 0 ? "" : fmt::format(" by {}", loss.bytes));
 }
 std::string amount_of(const Crash& crash) {
     std::string text = crash.style && is_power_loss(*crash.style) ? name_of(*crash.style) : "";
@@ -93,6 +98,11 @@ const FaultRow& row_of(const MachineFault& fault) {
 
 const FaultRow& row_of(const LinkFault& fault) {
     return find_row(fault);
+}
+
+bool changes_nothing(const MachineFault& fault) {
+    return fault == MachineFault(DiskSlow{}) || fault == MachineFault(ApplySlow{}) ||
+           fault == MachineFault(ClockStep{});
 }
 
 bool is_permanent(const MachineFault& fault) {

@@ -3,8 +3,8 @@
 // A fault says what happens. Scenario steps, chaos clauses, and the simulator each add where it
 // happens: a selector, randomly chosen nodes, or a set of nodes.
 //
-// A new fault of machines needs its type and its row here, its effect in sim/world/machine_faults.cpp,
-// and what it needs from a Raft in scenarios/language/step_table.hpp.
+// A new fault of machines needs its type and its row here, its effect in
+// sim/world/machine_faults.cpp, and what it needs from a Raft in scenarios/language/step_table.hpp.
 //
 // Amounts are ranges because chaos draws them. The simulator and scenario steps use ranges of one
 // value. A member that holds an amount is called `by`, `rate`, or `share`.
@@ -17,7 +17,7 @@
 #include <string_view>
 #include <variant>
 
-#include "sim/base/file_pattern.hpp"
+#include "sim/base/file_change.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
@@ -109,37 +109,46 @@ struct DiskFull {
     friend bool operator==(const DiskFull&, const DiskFull&) = default;
 };
 
-// The part of a machine that is slow, or mends. MachineFault can't gain an alternative, so the
-// state machine shares two types with the disk.
-enum class MachinePart : std::uint8_t { disk, state_machine };
-
 // "disk A slow by 50ms": each sync takes longer.
-// "apply A slow by 50ms": each batch of committed entries waits before it is applied.
 struct DiskSlow {
     Range<Duration> by{};
-    MachinePart part = MachinePart::disk;
     friend bool operator==(const DiskSlow&, const DiskSlow&) = default;
 };
 
 // "disk A rots log [in "PATTERN"]": a stored bit flips.
-// "disk A loses end of "PATTERN" [by 10]", or "disk A loses file "PATTERN"".
 //
 // A program's own files are damaged only while it is down, so the fault may have to wait for that.
 struct DiskRots {
-    enum class Area : std::uint8_t { log, meta, snapshot, end, file };
+    enum class Area : std::uint8_t { log, meta, snapshot };
     Area area = Area::log;
-    FilePattern files{};      // empty: all files of the area
-    std::uint64_t bytes = 0;  // the size of a lost end; 0: it is drawn
-
-    bool flips_a_bit() const { return area < Area::end; }
+    FilePattern files{};  // empty: all files of the area
     friend bool operator==(const DiskRots&, const DiskRots&) = default;
 };
 
+// "disk A loses end of "PATTERN" [by 10]", or "disk A loses file "PATTERN"". It hits the newest of
+// a program's own files that matches, and waits as a DiskRots does.
+struct DiskLoses {
+    enum class Part : std::uint8_t { end, file };
+    Part part = Part::end;
+    FilePattern files{};
+    std::uint64_t bytes = 0;  // the size of a lost end; 0: it is drawn
+    friend bool operator==(const DiskLoses&, const DiskLoses&) = default;
+};
+
 // "disk A mends": the disk no longer fails and is neither full nor slow. Flipped bits stay.
-// "apply A mends": the state machine is no longer slow.
 struct DiskMends {
-    MachinePart part = MachinePart::disk;
     friend bool operator==(const DiskMends&, const DiskMends&) = default;
+};
+
+// "apply A slow by 50ms": each batch of committed entries waits before it is applied.
+struct ApplySlow {
+    Range<Duration> by{};
+    friend bool operator==(const ApplySlow&, const ApplySlow&) = default;
+};
+
+// "apply A mends": the state machine is no longer slow.
+struct ApplyMends {
+    friend bool operator==(const ApplyMends&, const ApplyMends&) = default;
 };
 
 // "clock A +200ms": the clock jumps forward or back.
@@ -164,9 +173,18 @@ struct ClockMends {
     friend bool operator==(const ClockMends&, const ClockMends&) = default;
 };
 
-using MachineFault = std::variant<Crash, Restart, Pause, Resume, Wipe, DiskFails, DiskFull,
-                                  DiskSlow, DiskRots, DiskMends, ClockStep, ClockDrift, ClockFreeze,
-                                  ClockMends, DiskBackup, DiskRestore>;
+using MachineFault =
+    std::variant<Crash, Restart, Pause, Resume, Wipe, DiskBackup, DiskRestore, DiskFails, DiskFull,
+                 DiskSlow, DiskRots, DiskLoses, DiskMends, ApplySlow, ApplyMends, ClockStep,
+                 ClockDrift, ClockFreeze, ClockMends>;
+
+// Returns true for a DiskRots or a DiskLoses, which change bytes that were durable.
+inline bool is_damage(const MachineFault& fault) {
+    return std::holds_alternative<DiskRots>(fault) || std::holds_alternative<DiskLoses>(fault);
+}
+
+// Returns true for a delay or a step of the clock by no time at all.
+bool changes_nothing(const MachineFault& fault);
 
 // Returns true if the fault costs any server its disk for good: a wipe, or damage outside of
 // `meta`. That file of ours has a second copy of everything. See also World::costs_disk().
@@ -266,6 +284,7 @@ inline constexpr auto fault_rows = [] {
     using enum DiskFails::Operation;
     using enum DiskFails::Extent;
     using enum DiskRots::Area;
+    using enum DiskLoses::Part;
     constexpr std::string_view no_clock = "no running server's clock was changed for any time";
     constexpr std::string_view no_message = "no message matched";
     constexpr std::string_view no_read =
@@ -330,17 +349,17 @@ inline constexpr auto fault_rows = [] {
          warning},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
-        {"apply_slow", DiskSlow{.part = MachinePart::state_machine}, "apply", "slow by", awaits_io,
+        {"apply_slow", ApplySlow{}, "apply", "slow by", awaits_io,
          "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}, warning},
-        {"apply_mends", DiskMends{MachinePart::state_machine}, "apply", "mends", repairs,
+        {"apply_mends", ApplyMends{}, "apply", "mends", repairs,
          "there was nothing to repair"},
         {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},
         {"kill_at", Crash{CrashStyle::killed, CrashAt{}}, "kill", "", acts_once},
         {"stop", Crash{CrashStyle::stopped}, "stop", "", is_manual},
         {"read_fails", DiskFails{read}, "disk", "fails read", awaits_io, no_read},
         {"read_fails_once", DiskFails{read, once}, "disk", "fails read once", acts_once, no_read},
-        {"end_lost", DiskRots{end}, "disk", "loses end of", loses_disk, "no file matched"},
-        {"file_missing", DiskRots{file}, "disk", "loses file", loses_disk, "no file matched"},
+        {"end_lost", DiskLoses{end}, "disk", "loses end of", loses_disk, "no file matched"},
+        {"file_missing", DiskLoses{file}, "disk", "loses file", loses_disk, "no file matched"},
     });
     // clang-format on
 }();

@@ -5,10 +5,10 @@
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/file_change.hpp"
-#include "sim/faults/kinds.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/stream.hpp"
 #include "sim/base/time.hpp"
+#include "sim/faults/kinds.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {

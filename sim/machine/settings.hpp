@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/kinds.hpp"

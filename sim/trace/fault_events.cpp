@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/base/overloaded.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::sim {
 
@@ -44,6 +44,9 @@ struct FaultToDetails {
     }
     void operator()(const DiskRots& rot) const {
         if (!rot.files.is_empty()) list.add(in_files, true);
+    }
+    void operator()(const DiskLoses& loss) const {
+        if (!loss.files.is_empty()) list.add(in_files, true);
     }
     void operator()(const MessageRule& rule) const {
         if (rule.nth != 0) list.add(nth, rule.nth);

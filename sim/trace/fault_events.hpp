@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
 #include "sim/faults/fault.hpp"
 #include "sim/trace/trace.hpp"
 

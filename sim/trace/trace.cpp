@@ -2,11 +2,10 @@
 #include "sim/trace/trace.hpp"
 
 #include <algorithm>
-
 #include <bit>
 
-#include "sim/base/printable.hpp"
 #include "sim/base/shared_texts.hpp"
+#include "sim/base/text.hpp"
 #include "sim/faults/fault.hpp"
 
 namespace whitewater::sim {
@@ -176,6 +175,34 @@ std::string_view Trace::text_of(Seq seq) const {
     const auto found = std::partition_point(texts.begin(), texts.end(),
                                             [seq](const TextOf& text) { return text.seq < seq; });
     return found == texts.end() || found->seq != seq ? std::string_view() : found->text;
+}
+
+// Finds and adds the named values (details) of a trace's events.
+
+std::span<const Detail> Details::with(DetailKey key) const {
+    const auto has_key = [key](const Detail& detail) { return detail.key == key; };
+    const auto first = std::find_if(all_.begin(), all_.end(), has_key);
+    return {first, std::find_if_not(first, all_.end(), has_key)};
+}
+
+// Splits a list of node addresses into sets at each 0. Skips values that are no addresses, because
+// a damaged trace may hold anything.
+std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
+    std::vector<NodeSet> groups(1);
+    for (const Detail& address : addresses) {
+        if (address.value == nobody.value)
+            groups.emplace_back();
+        else if (address.value < max_addresses)
+            groups.back().insert({static_cast<std::uint32_t>(address.value)});
+    }
+    return groups;
+}
+
+// Adds a detail behind all others of its key, so that the list stays sorted by key.
+void DetailList::insert(DetailKey key, std::uint64_t value) {
+    all_.push_back({.value = value, .key = key});
+    for (auto added = all_.end() - 1; added != all_.begin() && (added - 1)->key > key; --added)
+        std::iter_swap(added - 1, added);
 }
 
 }  // namespace whitewater::sim

@@ -176,9 +176,9 @@ void SimulatedMachine::set_timer(LocalTime deadline) {
 Duration SimulatedMachine::apply_delay() {
     World::State& s = *world_.state_;
     Duration total;
-    for (const DiskFault& each : s.host(id_).apply_faults) {
-        s.fired[each.ordinal - 1] = 1;
-        total = total + std::get<DiskSlow>(each.fault).by.value();
+    for (const ApplyDelay& delay : s.host(id_).apply_delays) {
+        s.fired[delay.ordinal - 1] = 1;
+        total = total + delay.by;
         s.delays_end = std::max(s.delays_end, s.now + total);  // the wait may outlast the fault
     }
     return total;

@@ -1,4 +1,6 @@
-// Applies faults to machines and undoes them.
+// Applies the faults of machines and their disks, and undoes them.
+#include <algorithm>
+
 #include "sim/base/check.hpp"
 #include "sim/world/world_state.hpp"
 
@@ -13,17 +15,16 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     if (const auto* crash = std::get_if<Crash>(&fault)) return host.is_up || crash->at;
     if (std::holds_alternative<Pause>(fault)) return host.is_up && !host.is_paused;
     if (std::holds_alternative<Resume>(fault)) return host.is_paused;
+    if (host.files && is_damage(fault)) return can_damage(host, fault);
+    if (std::holds_alternative<DiskLoses>(fault)) return false;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
-        return host.files ? can_damage(host, *rot) : !rot_offsets(host, rot->area).empty();
-    if (const auto* mends = std::get_if<DiskMends>(&fault)) {
-        if (mends->part == MachinePart::state_machine) return !host.apply_faults.empty();
+        return !rot_offsets(host, rot->area).empty();
+    if (std::holds_alternative<ApplyMends>(fault)) return !host.apply_delays.empty();
+    if (std::holds_alternative<DiskMends>(fault)) {
         const bool may_still_halt = host.disk_error != 0 && !host.is_repaired;
         return !host.disk_faults.empty() || host.awaits_repair || may_still_halt;
     }
-    const auto* slow = std::get_if<DiskSlow>(&fault);
-    if (slow != nullptr && slow->by.max == Duration{}) return false;
-    const auto* step = std::get_if<ClockStep>(&fault);
-    if (step != nullptr && step->by == Range<Duration>(Duration{})) return false;
+    if (changes_nothing(fault)) return false;
     return !is_client(host.machine.id());  // only servers have faults of clocks and disks
 }
 
@@ -83,22 +84,26 @@ struct World::State::MachineEffect {
     void apply(const DiskFull& full) const { host.disk_faults.push_back({ordinal, full}); }
     void undo(const DiskFull&) const { end_disk_error(); }
 
-    void apply(const DiskSlow& slow) const { faults_of(slow.part).push_back({ordinal, slow}); }
-    void undo(const DiskSlow& slow) const { end_fault_of(slow.part); }
+    void apply(const DiskSlow& slow) const { host.disk_faults.push_back({ordinal, slow}); }
+    void undo(const DiskSlow&) const { remove_from(host.disk_faults); }
 
     void apply(const DiskRots& rot) const {
-        if (!host.files) {
-            const std::uint8_t file = s.settings.rot_targets.at(rot.area).file;
-            return host.disk.rot(file, s.rot_offsets(host, rot.area));
-        }
-        host.pending_damage.push_back({ordinal, s.cause, rot});
-        if (!host.is_up) s.damage_files(host);
+        if (host.files) return damage_when_down(rot);
+        const std::uint8_t file = s.settings.rot_targets.at(rot.area).file;
+        host.disk.rot(file, s.rot_offsets(host, rot.area));
     }
+    void apply(const DiskLoses& loss) const { damage_when_down(loss); }
 
-    void apply(const DiskMends& mends) const {
-        if (mends.part == MachinePart::disk) return s.mend_disk(host);
-        for (DiskFault& each : host.apply_faults) s.end_effect(each.ordinal, host.machine.id());
-        host.apply_faults.clear();
+    void apply(const DiskMends&) const { s.mend_disk(host); }
+
+    void apply(const ApplySlow& slow) const {
+        host.apply_delays.push_back({ordinal, slow.by.value()});
+    }
+    void undo(const ApplySlow&) const { remove_from(host.apply_delays); }
+
+    void apply(const ApplyMends&) const {
+        for (ApplyDelay& delay : host.apply_delays) s.end_effect(delay.ordinal, host.machine.id());
+        host.apply_delays.clear();
     }
 
     void apply(const ClockStep& step) const { s.step_clock(host, step.by.value()); }
@@ -137,15 +142,16 @@ struct World::State::MachineEffect {
     void undo(const Other&) const {}
 
   private:
-    std::vector<DiskFault>& faults_of(MachinePart part) const {
-        return part == MachinePart::disk ? host.disk_faults : host.apply_faults;
+    template <class Active>
+    void remove_from(std::vector<Active>& faults) const {
+        std::erase_if(faults, [this](const Active& fault) { return fault.ordinal == ordinal; });
     }
-    void end_fault_of(MachinePart part) const {
-        std::erase_if(faults_of(part),
-                      [this](const DiskFault& each) { return each.ordinal == ordinal; });
+    void damage_when_down(const MachineFault& damage) const {
+        host.pending_damage.push_back({ordinal, s.cause, damage});
+        if (!host.is_up) s.damage_files(host);
     }
     void end_disk_error() const {
-        end_fault_of(MachinePart::disk);
+        remove_from(host.disk_faults);
         s.restart_if_repaired(host);
     }
 };
@@ -169,6 +175,114 @@ void World::State::apply(const MachineFault& fault, Host& host, std::uint64_t or
 void World::State::undo(const MachineFault& fault, Host& host, std::uint64_t ordinal) {
     const MachineEffect effect{*this, host, ordinal};
     std::visit([&effect](const auto& one) { effect.undo(one); }, fault);
+}
+
+// Disks that fail, are full or slow, rot, or are wiped, and the machines that halt because of it.
+
+[[gnu::noinline]] std::optional<std::size_t> World::State::fail_write(Host& host, std::uint8_t file,
+                                                                      std::uint64_t offset,
+                                                                      std::size_t size) {
+    if (fail(host, DiskFails::Operation::write)) return 0;
+    const std::uint64_t room = std::max(host.disk.size(file), offset) - offset;
+    if (size <= room) return std::nullopt;
+    for (const DiskFault& each : host.disk_faults) {
+        if (!std::holds_alternative<DiskFull>(each.fault)) continue;
+        note_disk_error(host, each.ordinal);
+        return static_cast<std::size_t>(room);
+    }
+    return std::nullopt;
+}
+
+bool SimulatedMachine::is_disk_full() const {
+    const std::vector<DiskFault>& faults = world_.state_->host(id_).disk_faults;
+    return std::any_of(faults.begin(), faults.end(), [](const DiskFault& active) {
+        return std::holds_alternative<DiskFull>(active.fault);
+    });
+}
+
+bool World::State::fail(Host& host, DiskFails::Operation operation) {
+    const auto hits_whole_disk = [operation](const DiskFault& active) {
+        const auto* fails = std::get_if<DiskFails>(&active.fault);
+        return fails != nullptr && fails->operation == operation && fails->files.is_empty();
+    };
+    const auto found =
+        std::find_if(host.disk_faults.begin(), host.disk_faults.end(), hits_whole_disk);
+    if (found == host.disk_faults.end()) return false;
+    use_fault(host, found);
+    return true;
+}
+
+void World::State::use_fault(Host& host, std::vector<DiskFault>::iterator fault) {
+    note_disk_error(host, fault->ordinal);
+    const auto* fails = std::get_if<DiskFails>(&fault->fault);
+    if (fails == nullptr || fails->extent != DiskFails::Extent::once) return;
+    end_effect(fault->ordinal, host.machine.id());
+    host.disk_faults.erase(fault);
+}
+
+[[gnu::noinline]] Duration World::State::slow_down_sync(const Host& host) {
+    Duration total;
+    for (const DiskFault& each : host.disk_faults) {
+        const auto* slow = std::get_if<DiskSlow>(&each.fault);
+        if (slow == nullptr) continue;
+        ++fired[each.ordinal - 1];
+        total = total + slow->by.value();
+    }
+    return total;
+}
+
+void World::State::note_disk_error(Host& host, std::uint64_t ordinal) {
+    ++fired[ordinal - 1];
+    host.disk_error = active_faults.at(ordinal).on;
+    host.is_repaired = false;
+}
+
+// A failed write has no event of its own, so the crash names the fault as its cause.
+void World::State::halt(Host& host) {
+    if (host.stop != 0) {
+        const CausedBy request(cause, host.stop);
+        return crash(host, CrashStyle::stopped, 0);
+    }
+    host.awaits_repair = host.disk_error != 0;
+    const CausedBy error(cause, host.awaits_repair ? host.disk_error : cause);
+    crash(host, host.files ? CrashStyle::killed : settings.disk.crash, 0);
+    // n1's sync fails, the disk is repaired, and only then does n1's own code get to the error.
+    if (host.awaits_repair && host.is_repaired) queue_catch_up(host);
+}
+
+void World::State::mend_disk(Host& host) {
+    for (DiskFault& each : host.disk_faults) end_effect(each.ordinal, host.machine.id());
+    host.disk_faults.clear();
+    restart_if_repaired(host);
+}
+
+void World::State::restart_if_repaired(Host& host) {
+    const bool works = std::all_of(
+        host.disk_faults.begin(), host.disk_faults.end(),
+        [](const DiskFault& each) { return std::holds_alternative<DiskSlow>(each.fault); });
+    host.is_repaired = works;
+    if (host.awaits_repair && works) boot(host);
+}
+
+std::vector<Range<std::uint64_t>> World::State::rot_offsets(const Host& host,
+                                                            DiskRots::Area area) const {
+    const auto target = settings.rot_targets.find(area);
+    if (target == settings.rot_targets.end()) return {};
+    const std::uint8_t file = target->second.file;
+    return target->second.offsets(host.disk.durable(file), host.disk.begin(file));
+}
+
+// No earlier fault may restart the machine when it ends.
+void World::State::wipe(Host& host) {
+    host.pending_damage.clear();
+    if (host.is_up) crash(host, CrashStyle::losing, 0);
+    end_effect(host.crashed_by, host.machine.id());
+    host.awaits_repair = false;
+    mend_disk(host);
+    host.disk.wipe();
+    host.files.reset();
+    host.damage.clear();
+    host.restored.reset();
 }
 
 }  // namespace whitewater::sim

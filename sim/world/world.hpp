@@ -134,7 +134,7 @@ class World {
     bool costs_disk(const MachineFault& fault) const;
     // Says why the fault would damage none of the machine's own files, in case it doesn't. Returns
     // "" if the machine has no such files.
-    std::string why_undamaged(NodeId id, const DiskRots& rot) const;
+    std::string why_undamaged(NodeId id, const MachineFault& damage) const;
     // Injects a fault now and returns its ordinal. Skips the machines that it would not affect. If
     // `duration` is given, the fault is undone after that time: a crashed machine restarts, for
     // example.

@@ -54,7 +54,7 @@ struct World::State::Injection {
     // In the second case, boot() counts the fault if it is still in force.
     static bool is_noticed(const Host& host, const MachineFault& fault) {
         // damage_files() counts this fault, because it may have to wait for a crash.
-        if (host.files && std::holds_alternative<DiskRots>(fault)) return false;
+        if (host.files && is_damage(fault)) return false;
         if (std::holds_alternative<ClockMends>(fault))
             return host.clock.is_frozen() || host.clock.drift() != Ratio{};
         const auto* drift = std::get_if<ClockDrift>(&fault);
@@ -195,7 +195,7 @@ void World::State::heal_everything() {
         host.pending_crashes.clear();
         host.disk_faults.clear();
         host.is_repaired = true;
-        host.apply_faults.clear();
+        host.apply_delays.clear();
         if (host.clock.is_frozen() || host.clock.drift() != Ratio{}) {
             mend_clock(host);
             change_clock(host);

@@ -2,12 +2,12 @@
 // explanations.
 #include <benchmark/benchmark.h>
 
-#include "kv/linearizability/checker.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "kv/cluster/observers/real_time_order_checker.hpp"
+#include "kv/linearizability/checker.hpp"
 #include "sim/base/check.hpp"
-#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
+#include "tests/tools/importers/known_logs.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

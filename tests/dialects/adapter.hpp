@@ -6,8 +6,8 @@
 
 namespace whitewater::dialects {
 
-// Returns an adapter for the core of raft/core/raft.hpp, which is valid until the next call. From now
-// on, all servers speak this dialect.
+// Returns an adapter for the core of raft/core/raft.hpp, which is valid until the next call. From
+// now on, all servers speak this dialect.
 const ww_raft& adapter_for(Dialect dialect);
 
 }  // namespace whitewater::dialects

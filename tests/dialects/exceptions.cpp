@@ -7,7 +7,7 @@ namespace whitewater::dialects {
 
 namespace {
 
-constexpr std::string_view replaced = "the adapter replaces raft/server/server.cpp, where it is planted";
+constexpr std::string_view replaced = "the adapter replaces server.cpp, where it is planted";
 constexpr std::string_view only_committed = "it uses only committed configurations";
 constexpr std::string_view one_candidate = "a term has only one candidate";
 constexpr std::string_view needs_pushing =

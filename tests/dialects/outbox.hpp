@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "raft/guest/whitewater.h"
 #include "raft/core/raft.hpp"
+#include "raft/guest/whitewater.h"
 #include "tests/dialects/saves.hpp"
 
 namespace whitewater::dialects {

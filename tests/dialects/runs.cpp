@@ -9,12 +9,12 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/verdict/judge.hpp"
-#include "scenarios/verdict/tally.hpp"
 #include "scenarios/advice/run_meter.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/verdict/judge.hpp"
+#include "scenarios/verdict/tally.hpp"
 #include "tests/dialects/adapter.hpp"
 #include "tests/dialects/spoken.hpp"
 #include "tests/support/project_file.hpp"

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/advice/budgets/counts.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"
-#include "scenarios/advice/budgets/counts.hpp"
 #include "tests/dialects/dialect.hpp"
 
 namespace whitewater::dialects {

@@ -5,8 +5,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/guest/whitewater.h"
 #include "raft/core/raft.hpp"
+#include "raft/guest/whitewater.h"
 
 namespace whitewater::dialects {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "raft/guest/whitewater.h"
 #include "raft/core/raft.hpp"
+#include "raft/guest/whitewater.h"
 #include "tests/dialects/outbox.hpp"
 #include "tests/dialects/saves.hpp"
 #include "tests/dialects/spoken.hpp"

@@ -1,9 +1,8 @@
 // Fuzzes the messages that a server receives. Each message has exactly one encoding, and no message
 // makes the server break the rules that don't depend on its peers.
 #include "raft/server/codec.hpp"
-#include "kv/store/store.hpp"
-
 #include "kv/store/command.hpp"
+#include "kv/store/store.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
 #include "tests/fuzz/fuzz.hpp"

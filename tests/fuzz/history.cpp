@@ -4,15 +4,15 @@
 #include "kv/linearizability/explain/timeline.hpp"
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
-#include "tools/importers/histories/records.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tools/importers/histories/records.hpp"
+#include "tools/importers/histories/store_history.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 #include "tools/whitewater/check/histories/unknown_fields.hpp"
-#include "tools/whitewater/check/histories/workloads.hpp"
 #include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::fuzz {

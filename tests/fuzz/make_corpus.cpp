@@ -11,8 +11,8 @@
 #include <iterator>
 #include <string>
 
-#include "kv/store/command.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "kv/store/command.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/server/codec.hpp"
 #include "scenarios/run/missing_features.hpp"

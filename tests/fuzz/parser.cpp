@@ -3,8 +3,8 @@
 
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

@@ -1,8 +1,7 @@
 // Fuzzes the runner. Each valid scenario runs without a failed CHECK, and no fault in it breaks a
 // correct Raft.
-#include "scenarios/run/run.hpp"
-
 #include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/run.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

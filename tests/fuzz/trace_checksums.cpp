@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "sim/trace/files/binary_layout.hpp"
 #include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/binary_layout.hpp"
 
 namespace whitewater::fuzz {
 

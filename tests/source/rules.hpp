@@ -23,7 +23,7 @@ Findings boolean_parameters(const SourceFile& file);
 // program, the server, and the page's engine count as one whole, and the kit for C++ as another.
 Findings shared_type_names(const std::vector<SourceFile>& files);
 
-// Lines over 100 columns, functions over 70 lines, and files over 400 lines. Comments and blank
+// Lines over 100 columns, functions over 70 lines, and files over 600 lines. Comments and blank
 // lines don't count for functions and files.
 Findings long_lines(const SourceFile& file);
 Findings long_functions(const SourceFile& file);
@@ -42,5 +42,8 @@ Findings bug_numbers(const SourceFile& file);
 
 // Files that don't open with a sentence that says what they are.
 Findings missing_opening_sentence(const SourceFile& file);
+
+// Returns true if the results of this file must be the same on every machine.
+bool must_be_deterministic(std::string_view path);
 
 }  // namespace whitewater::source

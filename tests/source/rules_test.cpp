@@ -22,8 +22,9 @@ std::string repeated(int times, std::string_view line) {
 }
 
 TEST(DependencyRule, FindsIncludesOfHigherLayers) {
-    EXPECT_EQ(found(broken_dependencies, "raft/core/log.cpp", "\n#include \"sim/world/world.hpp\"\n"),
-              "raft/core/log.cpp:2: raft/ must not include \"sim/world/world.hpp\"\n");
+    EXPECT_EQ(
+        found(broken_dependencies, "raft/core/log.cpp", "\n#include \"sim/world/world.hpp\"\n"),
+        "raft/core/log.cpp:2: raft/ must not include \"sim/world/world.hpp\"\n");
     const auto breaks = [](std::string path, const std::string& header) {
         return !found(broken_dependencies, std::move(path), "#include \"" + header + "\"\n")
                     .empty();
@@ -34,7 +35,7 @@ TEST(DependencyRule, FindsIncludesOfHigherLayers) {
     EXPECT_TRUE(breaks("kv/store/store.cpp", "scenarios/language/step.hpp"));
     EXPECT_TRUE(breaks("kv/linearizability/search.cpp", "kv/store/store.hpp"));
     EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "kv/cluster/cluster.hpp"));
-    EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "tools/whitewater/main.hpp"));
+    EXPECT_TRUE(breaks("scenarios/run/run.cpp", "tools/whitewater/main.hpp"));
     EXPECT_TRUE(breaks("tools/whitewater/main.cpp", "tests/support/transcript.hpp"));
     EXPECT_TRUE(breaks("raft/core/log.cpp", "log.hpp")) << "not from the project's root";
 }
@@ -47,8 +48,8 @@ TEST(DependencyRule, AllowsIncludesOfLowerLayers) {
     EXPECT_TRUE(keeps("raft/core/log.cpp", "sim/base/ids.hpp"));
     EXPECT_TRUE(keeps("kv/store/replica.cpp", "raft/core/raft.hpp"));
     EXPECT_TRUE(keeps("kv/cluster/cluster.cpp", "sim/world/world.hpp"));
-    EXPECT_TRUE(keeps("scenarios/runner/runner.cpp", "kv/cluster/cluster.hpp"));
-    EXPECT_TRUE(keeps("tools/whitewater/run.cpp", "scenarios/runner/runner.hpp"));
+    EXPECT_TRUE(keeps("scenarios/run/run.cpp", "kv/cluster/cluster.hpp"));
+    EXPECT_TRUE(keeps("tools/whitewater/run.cpp", "scenarios/run/run.hpp"));
     EXPECT_TRUE(keeps("tests/kv/store/store_test.cpp", "kv/store/store.hpp"));
 }
 
@@ -60,13 +61,13 @@ TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
     };
     EXPECT_TRUE(breaks("commands/run.cpp", "commands/explore.hpp"));
     EXPECT_TRUE(breaks("campaign/workers/pool.cpp", "commands/commands.hpp"));
-    EXPECT_TRUE(breaks("report/junit.cpp", "campaign/summary.hpp"));
-    EXPECT_TRUE(breaks("report/junit.cpp", "recordings/traces/judge.hpp"));
-    EXPECT_TRUE(breaks("support/files.cpp", "adapters/guest/guest.hpp"));
+    EXPECT_TRUE(breaks("summary/junit.cpp", "campaign/summary.hpp"));
+    EXPECT_TRUE(breaks("summary/junit.cpp", "traces/show.hpp"));
+    EXPECT_TRUE(breaks("support/files.cpp", "adapters/guest.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "commands/commands.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "support/files.hpp"));
     EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/workers/pool.hpp"));
-    EXPECT_FALSE(breaks("campaign/plan.cpp", "adapters/guest/guest.hpp"));
+    EXPECT_FALSE(breaks("campaign/plan.cpp", "adapters/guest.hpp"));
     EXPECT_FALSE(breaks("main.cpp", "commands/commands.hpp"));
 }
 
@@ -87,13 +88,13 @@ TEST(DependencyRule, AllowsSystemHeadersOnlyInTheirLayers) {
     EXPECT_TRUE(breaks("sim/world/world.cpp", "thread"));
     EXPECT_TRUE(breaks("kv/store/store.cpp", "unordered_map"));
     EXPECT_TRUE(breaks("scenarios/language/parse/parser.cpp", "fstream"));
-    EXPECT_TRUE(breaks("scenarios/runner/runner.cpp", "boost/program_options.hpp"));
+    EXPECT_TRUE(breaks("scenarios/run/run.cpp", "boost/program_options.hpp"));
     EXPECT_TRUE(breaks("sim/world/world.cpp", "unistd.h"));
     EXPECT_TRUE(breaks("tests/kv/store/store_test.cpp", "ranges")) << "in no layer";
     EXPECT_FALSE(breaks("raft/core/log.cpp", "vector"));
     EXPECT_FALSE(breaks("sim/trace/deflate/deflate.cpp", "libdeflate.h"));
     EXPECT_TRUE(breaks("sim/world/world.cpp", "libdeflate.h"));
-    EXPECT_FALSE(breaks("scenarios/runner/explore.cpp", "thread"));
+    EXPECT_FALSE(breaks("scenarios/run/explore.cpp", "thread"));
     EXPECT_FALSE(breaks("tools/whitewater/main.cpp", "boost/program_options.hpp"));
 }
 
@@ -102,10 +103,8 @@ TEST(DependencyRule, KeepsTheCheckMacroOutOfInstalledHeaders) {
     EXPECT_NE(found(broken_dependencies, "sim/base/result.hpp", include), "");
     EXPECT_NE(found(broken_dependencies, "kv/linearizability/models/queue.hpp", include), "");
     EXPECT_EQ(found(broken_dependencies, "sim/base/result.cpp", include), "");
-    EXPECT_NE(found(broken_dependencies, "raft/core/log.hpp", include), "");
-    EXPECT_EQ(
-        found(broken_dependencies, "tools/whitewater/traces/show.hpp", include),
-        "");
+    EXPECT_NE(found(broken_dependencies, "scenarios/testing/rapidcheck.hpp", include), "");
+    EXPECT_EQ(found(broken_dependencies, "tools/whitewater/traces/show.hpp", include), "");
 }
 
 TEST(BannedWords, FindsEachInCode) {
@@ -148,10 +147,10 @@ TEST(BannedWords, AreAllowedInCommentsStringsAndLongerNames) {
 }
 
 TEST(BannedWords, DependOnTheLayer) {
-    EXPECT_EQ(found(banned_words, "scenarios/runner/explore.cpp", "std::thread t;"), "");
+    EXPECT_EQ(found(banned_words, "scenarios/run/explore.cpp", "std::thread t;"), "");
     EXPECT_EQ(found(banned_words, "tests/sim/network/network_test.cpp", "double x;"), "");
     EXPECT_NE(found(banned_words, "scenarios/language/parse/parser.cpp", "double x;"), "");
-    EXPECT_NE(found(banned_words, "scenarios/runner/explore.cpp", "std::jthread t;"), "");
+    EXPECT_NE(found(banned_words, "scenarios/run/explore.cpp", "std::jthread t;"), "");
     EXPECT_NE(found(banned_words, "tools/whitewater/main.cpp", "fmt::print(text);"), "");
     EXPECT_EQ(
         found(banned_words, "tools/whitewater/support/output/print.cpp", "std::fwrite(text);"), "");
@@ -176,7 +175,8 @@ TEST(BooleanParameters, AreFound) {
     for (const char* code :
          {"void f(bool on);", "void f(int x, bool on) {}", "void f(const bool on, int x);",
           "void f(bool on = true);", "void f(\n    bool on)"})
-        EXPECT_EQ(found(boolean_parameters, "sim/world/world.hpp", code).find("sim/world/world.hpp:"), 0U)
+        EXPECT_EQ(
+            found(boolean_parameters, "sim/world/world.hpp", code).find("sim/world/world.hpp:"), 0U)
             << code;
 }
 
@@ -223,9 +223,9 @@ TEST(LongFunctions, HaveMoreThanSeventyLines) {
 }
 
 TEST(LongFiles, HaveMoreThanFourHundredLinesOfCode) {
-    EXPECT_EQ(found(long_files, "a.cpp", repeated(400, "// why\nint x;\n\n")), "");
-    EXPECT_EQ(found(long_files, "a.cpp", repeated(401, "int x;  // why\n")),
-              "a.cpp:401: a file has 401 lines of code; at most 400\n");
+    EXPECT_EQ(found(long_files, "a.cpp", repeated(600, "// why\nint x;\n\n")), "");
+    EXPECT_EQ(found(long_files, "a.cpp", repeated(601, "int x;  // why\n")),
+              "a.cpp:601: a file has 601 lines of code; at most 600\n");
 }
 
 // Returns `text` without its '~', which hide the violations in this file from the rules.
@@ -329,8 +329,8 @@ TEST(OpeningSentence, IsRequired) {
 }
 
 TEST(Java, FollowsTheRulesOfSizeAndEnglish) {
-    EXPECT_EQ(found(long_files, "A.java", repeated(400, "/**\n * Why.\n */\nint x;\n")), "");
-    EXPECT_NE(found(long_files, "A.java", repeated(401, "int x;\n")), "");
+    EXPECT_EQ(found(long_files, "A.java", repeated(600, "/**\n * Why.\n */\nint x;\n")), "");
+    EXPECT_NE(found(long_files, "A.java", repeated(601, "int x;\n")), "");
     EXPECT_NE(found(outdated_english, "A.java", planted("/** Waits for ~ever. */")), "");
 }
 

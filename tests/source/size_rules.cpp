@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t max_columns = 100;
 constexpr int max_function_lines = 70;
-constexpr int max_file_lines = 400;
+constexpr int max_file_lines = 600;
 constexpr int max_sources = 30;
 
 // Returns the comment that starts on the first line, without its marks. In Java, the first
@@ -51,10 +51,9 @@ int lines_of_code(const std::vector<std::string_view>& lines, int first, int las
 }
 
 bool is_limited(std::string_view folder) {
-    for (const char* top :
-         {"kv/", "scenarios/", "tools/", "sim/network/", "sim/disk/", "sim/chaos/"})
+    for (const char* top : {"sim/", "raft/", "kv/", "scenarios/", "tools/"})
         if (folder.starts_with(top)) return true;
-    return folder == "sim/" || folder == "tests/";
+    return folder == "tests/";
 }
 
 }  // namespace

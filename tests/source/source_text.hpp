@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tests/source/code.hpp"
 
 namespace whitewater::source {

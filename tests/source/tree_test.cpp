@@ -43,10 +43,10 @@ TEST(Tree, HasFunctionsThatTheRulesFind) {
         heads += function.head.substr(0, function.head.find('(')) + '\n';
     EXPECT_EQ(heads,
               "bool matches\n"
-              "bool must_be_deterministic\n"
               "bool must_print_safely\n"
               "std::string_view first_argument\n"
               "bool is_ordered_by_address\n"
+              "bool must_be_deterministic\n"
               "Findings banned_words\n");
 }
 

@@ -149,8 +149,9 @@ std::string_view program_of(std::string_view path) {
     if (!is_cpp(path)) return "";
     if (path.starts_with("tools/kits/cpp/")) return "kit";
     if (path.ends_with("/whitewater/test.hpp")) return "test";
-    for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/", "tools/whitewater/",
-                                          "tools/server/", "tools/page/engine/"})
+    for (const std::string_view folder :
+         {"sim/", "raft/", "kv/", "scenarios/", "tools/importers/", "tools/whitewater/",
+          "tools/server/", "tools/page/engine/"})
         if (path.starts_with(folder)) return "whitewater";
     return "";
 }

@@ -105,12 +105,6 @@ bool matches(const Ban& ban, const Word& word) {
     return false;
 }
 
-bool must_be_deterministic(std::string_view path) {
-    for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/language/"})
-        if (path.starts_with(folder)) return true;
-    return false;
-}
-
 // The program is about to end after a failed assertion, so that file may print by itself.
 bool must_print_safely(std::string_view path) {
     return path.starts_with("tools/whitewater/") &&
@@ -137,6 +131,13 @@ bool is_ordered_by_address(std::string_view code, const Word& word) {
 }
 
 }  // namespace
+
+bool must_be_deterministic(std::string_view path) {
+    for (const std::string_view folder : {"sim/", "raft/", "kv/", "scenarios/language/",
+                                          "scenarios/explain/", "tools/importers/histories/"})
+        if (path.starts_with(folder)) return true;
+    return false;
+}
 
 Findings banned_words(const SourceFile& file) {
     Findings findings;

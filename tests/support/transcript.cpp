@@ -7,7 +7,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::testing {

@@ -5,7 +5,7 @@
 
 #include "sim/base/check.hpp"
 #include "tools/server/etcd/api.pb.h"
-#include "tools/server/etcd/errors.hpp"
+#include "tools/server/etcd/translation.hpp"
 
 namespace whitewater::server {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 

@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <span>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/linearizability/checker.hpp"
 
 namespace whitewater::kv {
 

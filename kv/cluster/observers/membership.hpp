@@ -9,7 +9,6 @@
 #include "kv/cluster/observers/server_view.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/core/configuration_log.hpp"
-#include "raft/invariants/safety/quorums.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "sim/trace/trace.hpp"
 

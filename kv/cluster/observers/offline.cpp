@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 
-#include "kv/cluster/observers/causes.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
 #include "kv/cluster/observers/server_view.hpp"

@@ -1,11 +1,13 @@
-// Checks a run again from its trace alone, with the same checkers that watched the live run.
+// Checks a run again from its trace alone, with the same checkers that watched the live run, and
+// finds which violations depend on which.
 #pragma once
 
 #include <memory>
 #include <optional>
 
-#include "kv/linearizability/history/history.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "sim/trace/trace.hpp"
 
@@ -40,5 +42,11 @@ struct OfflineJudgement {
 // checker. Throws CheckFailure if the trace contradicts itself.
 // REQUIRES: the trace's schema is trace_schema().
 OfflineJudgement judge_offline(const sim::Trace& trace);
+
+// Works out from a trace which of its violations depend on which.
+
+// Checks the trace as judge_offline() does, but describes and links far more than the first few
+// violations of each check. REQUIRES: judge_offline(trace) succeeds.
+raft::Causes causes_in(const sim::Trace& trace);
 
 }  // namespace whitewater::kv

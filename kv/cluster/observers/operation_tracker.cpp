@@ -7,7 +7,7 @@
 
 #include "kv/linearizability/history/final_operations.hpp"
 #include "raft/invariants/judge/traits.hpp"
-#include "raft/invariants/safety/logged_read.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 namespace whitewater::kv {
 

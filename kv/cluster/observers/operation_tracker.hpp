@@ -9,12 +9,12 @@
 #include <string_view>
 #include <vector>
 
-#include "kv/store/client.hpp"
-#include "kv/linearizability/history/history.hpp"
 #include "kv/cluster/observers/real_time_order_checker.hpp"
+#include "kv/linearizability/history/history.hpp"
+#include "kv/store/client.hpp"
 #include "kv/store/store.hpp"
-#include "raft/invariants/safety/findings.hpp"
 #include "raft/interface/types.hpp"
+#include "raft/invariants/safety/findings.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {

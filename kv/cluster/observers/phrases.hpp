@@ -8,8 +8,8 @@
 
 #include "raft/interface/configuration.hpp"
 #include "raft/interface/consensus.hpp"
-#include "raft/invariants/judge/traits.hpp"
 #include "raft/interface/types.hpp"
+#include "raft/invariants/judge/traits.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 

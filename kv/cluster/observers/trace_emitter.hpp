@@ -3,14 +3,14 @@
 
 #include <string_view>
 
-#include "kv/store/client.hpp"
 #include "kv/cluster/observers/server_view.hpp"
+#include "kv/store/client.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/core/configuration_log.hpp"
-#include "raft/invariants/judge/traits.hpp"
 #include "raft/interface/observation.hpp"
+#include "raft/invariants/judge/traits.hpp"
 #include "raft/invariants/safety/names.hpp"
-#include "raft/invariants/safety/quorums.hpp"
+#include "raft/invariants/safety/safety.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "kv/linearizability/history/final_operations.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 

@@ -1,4 +1,4 @@
-// Converts operations and their results to the text of a trace, and back.
+// Converts operations and their results to the text of a trace and back, and recognizes fetches.
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,8 @@
 #include <string_view>
 
 #include "kv/store/client.hpp"
+#include "kv/store/trace_schema.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
@@ -50,5 +52,19 @@ ResultWord word_for(OperationKind kind, const OperationResult& result);
 // Returns the response that the client received; nullopt if the outcome is unknown. `text` is the
 // text of the `result` event.
 std::optional<Response> response_of(ResultWord word, std::string_view text);
+
+// Recognizes in a trace the message with which a follower pulls entries.
+
+// Returns the term of the sender's last entry if the message is a fetch, and nullopt otherwise.
+//
+// In KRaft, followers pull entries. A fetch does the work of an AppendEntries reply, so it has that
+// kind, and the same faults hit it. But it says neither yes nor no. It names the sender's last
+// entry, and acknowledges that entry only if the leader has it, too.
+inline std::optional<std::uint64_t> last_term_of_fetch(const sim::Record& message,
+                                                       sim::Details details) {
+    if (raft::MessageKind{message.label} != raft::MessageKind::append_entries_reply)
+        return std::nullopt;
+    return details.find(TraceDetail::last_term);
+}
 
 }  // namespace whitewater::kv

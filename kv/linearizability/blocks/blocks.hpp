@@ -23,7 +23,7 @@ struct BlocksResult {
 };
 
 // Phases that follow each other directly, together with their reads, form a *block* (for phases,
-// see origins.hpp). In every linearization, the items of a block are contiguous. So only the blocks
+// see blocks.cpp). In every linearization, the items of a block are contiguous. So only the blocks
 // remain to be ordered. This is done as for the zones of Gibbons and Korach (SIAM J. Comput. 1997).
 // Their zones consist of a write and its reads; blocks also chain several of these by cas and
 // append.
@@ -37,5 +37,13 @@ struct BlocksResult {
 //
 // Adds the values that appends produce to `history.values`.
 BlocksResult judge_by_blocks(KeyHistory& history, const SearchBudget& budget = {});
+
+// Inserts mismatches, which are failed cas that don't say what they found, into an order of
+// everything else.
+
+// Inserts the mismatches of `history` into `order`, a linearization of all its other musts. The
+// result is a linearization, too. Returns the mismatches that have no place in this order; they may
+// have one in another. Adds the values that appends produce to `history.values`.
+std::vector<Item> place_mismatches(KeyHistory& history, std::vector<Item>& order);
 
 }  // namespace whitewater::linearizability

@@ -4,7 +4,7 @@
 // none of these items was called after the mismatch returned, and none of the others returned
 // before the mismatch was called. Mismatches are placed in call order, each in the first gap that
 // is suitable. A mismatch never comes before another one that had returned when it was called.
-#include "kv/linearizability/blocks/mismatches.hpp"
+#include "kv/linearizability/blocks/blocks.hpp"
 
 #include <algorithm>
 

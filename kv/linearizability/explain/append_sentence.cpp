@@ -1,5 +1,5 @@
 // Decomposes texts, where only one way is possible, and compares the order of their parts.
-#include "kv/linearizability/explain/append_sentence.hpp"
+#include "kv/linearizability/explain/sentence.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,8 @@
 #include <vector>
 
 #include "kv/linearizability/blocks/decomposition.hpp"
-#include "kv/linearizability/explain/answer_text.hpp"
 #include "kv/linearizability/explain/observed.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,5 +1,5 @@
 // Counts how often a value came back, and the writes that can have caused it.
-#include "kv/linearizability/explain/reappearances.hpp"
+#include "kv/linearizability/explain/sentence.hpp"
 
 #include <fmt/format.h>
 
@@ -7,9 +7,8 @@
 #include <optional>
 #include <vector>
 
-#include "kv/linearizability/explain/answer_text.hpp"
 #include "kv/linearizability/explain/observed.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -5,13 +5,11 @@
 
 #include <algorithm>
 
-#include "kv/linearizability/explain/answer_text.hpp"
-#include "kv/linearizability/explain/append_sentence.hpp"
 #include "kv/linearizability/explain/observed.hpp"
-#include "kv/linearizability/explain/reappearances.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
+
 namespace {
 
 // Returns true if an answer with this value could be due to the write.
@@ -294,6 +292,43 @@ class SentenceBuilder {
 ViolationSentence sentence_about(const History& history, const KeyOperations& all,
                                  const Reduced& reduced) {
     return SentenceBuilder(history, all, reduced).sentence();
+}
+
+// Words for answers.
+
+std::string before_call_text(const History& history, const Operation& earlier,
+                             const Operation& later) {
+    if (earlier.return_time == later.call_time)
+        return fmt::format("just before {} was called", noun_for(later));
+    return fmt::format("before {} was called at {}", noun_for(later),
+                       history.when(later.call_time));
+}
+
+std::string answer_text(const History& history, const Operation& operation) {
+    const std::string what = describe(operation);
+    const std::string when = history.when(operation.return_time);
+    const std::string value = describe(operation.response.value);
+    if (operation.response.outcome == Outcome::failed)
+        return fmt::format("{} failed at {}", what, when);
+    if (operation.response.outcome == Outcome::failed_seeing)
+        return fmt::format("{} failed at {}, seeing {}", what, when, value);
+    if (operation.request.kind == Kind::get)
+        return fmt::format("{} returned {} at {}", what, value, when);
+    if (operation.request.kind == Kind::cas) return fmt::format("{} succeeded at {}", what, when);
+    return fmt::format("{} was acknowledged at {}", what, when);
+}
+
+std::string origin_text(const Operation& write, NamedWrites* origins) {
+    if (origins != nullptr) origins->push_back(write.id);
+    return describe(write);
+}
+
+const char* verb_of(Kind kind) {
+    return name_in<Kind::cas>(std::array{"get", "put", "remove", "append", "cas"}, kind);
+}
+
+std::string noun_for(const Operation& operation) {
+    return fmt::format("the {}", verb_of(operation.request.kind));
 }
 
 }  // namespace whitewater::linearizability

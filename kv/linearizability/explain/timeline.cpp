@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "kv/linearizability/explain/answer_text.hpp"
-#include "sim/base/printable.hpp"
+#include "kv/linearizability/explain/sentence.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

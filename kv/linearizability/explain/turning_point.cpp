@@ -7,13 +7,12 @@
 // - To show that there is an order, extend a known one. Only its end has to be found.
 // - To show that there is none, check the last few answers with all the writes before them. Most of
 //   these writes are superseded.
-#include "kv/linearizability/explain/turning_point.hpp"
+#include "kv/linearizability/explain/reduction.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/linearizability/explain/superseded.hpp"
-#include "kv/linearizability/search/bystanders.hpp"
+#include "kv/linearizability/search/search.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "kv/linearizability/history/history.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 

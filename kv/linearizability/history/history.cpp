@@ -8,7 +8,6 @@
 #include "kv/linearizability/history/final_operations.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {

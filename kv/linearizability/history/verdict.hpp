@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
 #include "kv/linearizability/history/history.hpp"
 
 namespace whitewater::linearizability {

@@ -9,7 +9,6 @@
 #include <set>
 
 #include "kv/linearizability/models/causes.hpp"
-#include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/transactions.hpp"
 
 namespace whitewater::linearizability {

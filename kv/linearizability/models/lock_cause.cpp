@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "kv/linearizability/models/causes.hpp"
-#include "kv/linearizability/models/logged_words.hpp"
 
 namespace whitewater::linearizability {
 namespace {

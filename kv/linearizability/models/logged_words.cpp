@@ -1,10 +1,8 @@
 // Describes logged operations and values in words.
-#include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/models/causes.hpp"
 
 #include <fmt/format.h>
 
-#include "kv/linearizability/models/causes.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {

@@ -37,7 +37,6 @@
 #include <utility>
 #include <vector>
 
-#include "kv/linearizability/models/model_core.hpp"
 #include "kv/linearizability/models/model_search.hpp"
 #include "sim/base/check_failure.hpp"
 

@@ -1,4 +1,5 @@
-// Searches for a linearization of the operations on any one object.
+// Searches for a linearization of the operations on any one object, or for a small set of answers
+// that contradict each other.
 #pragma once
 
 #include <algorithm>
@@ -9,10 +10,85 @@
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/models/pair_numbers.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "kv/linearizability/search/linked_order.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::linearizability {
+
+// Assigns numbers to pairs of numbers and, based on that, to sets. Equal ones get equal numbers.
+
+// Numbers pairs from 0, in the order of their first use.
+class PairNumbers {
+  public:
+    struct Numbered {
+        std::uint32_t number;
+        bool is_new;
+    };
+    Numbered number(std::uint32_t first, std::uint32_t second) {
+        const std::uint64_t pair = std::uint64_t{first} << 32 | second;
+        const std::uint64_t hash = mix(pair);
+        const std::uint32_t known =
+            numbers_.find(hash, [&](std::uint32_t i) { return pairs_[i] == pair; });
+        if (known != ProbeTable::absent) return {known, false};
+        const auto added = static_cast<std::uint32_t>(pairs_.size());
+        numbers_.insert(hash, added);
+        pairs_.push_back(pair);
+        return {added, true};
+    }
+    std::pair<std::uint32_t, std::uint32_t> pair(std::uint32_t number) const {
+        const std::uint64_t pair = pairs_[number];
+        return {static_cast<std::uint32_t>(pair >> 32), static_cast<std::uint32_t>(pair)};
+    }
+    std::uint64_t bytes() const { return pairs_.size() * bytes_of_pair; }
+
+  private:
+    static constexpr std::uint64_t bytes_of_pair =
+        8 + 4 * 16;  // the pair, and at most 4 slots of the table
+
+    std::vector<std::uint64_t> pairs_;
+    ProbeTable numbers_;
+};
+
+// Numbers sets of small numbers. A set is a binary tree with 64 bits in each leaf, and trees share
+// equal subtrees. So a set that differs in one member from a known set takes memory logarithmic in
+// the limit, however large both are.
+class SetNumbers {
+  public:
+    static constexpr std::uint32_t empty = 0;
+
+    // Members must be below `limit`.
+    explicit SetNumbers(std::uint32_t limit) {
+        while (limit > leaf_size << height_) ++height_;
+        nodes_.number(0, 0);
+    }
+
+    // Returns the set with `member` added or, if it contains `member`, without it.
+    std::uint32_t toggled(std::uint32_t set, std::uint32_t member) {
+        return toggled(set, member, height_);
+    }
+    std::uint64_t bytes() const { return nodes_.bytes(); }
+
+  private:
+    static constexpr std::uint64_t leaf_size = 64;
+
+    // The bits of a leaf and a pair of subtrees may have the same number. The level distinguishes
+    // them.
+    std::uint32_t toggled(std::uint32_t node, std::uint32_t member, std::uint32_t level) {
+        auto [left, right] = nodes_.pair(node);
+        if (level == 0) {
+            (member / 32 % 2 == 0 ? left : right) ^= std::uint32_t{1} << member % 32;
+        } else {
+            const bool is_left = (member / leaf_size >> (level - 1)) % 2 == 0;
+            std::uint32_t& child = is_left ? left : right;
+            child = toggled(child, member, level - 1);
+        }
+        return nodes_.number(left, right).number;
+    }
+
+    std::uint32_t height_ = 0;
+    PairNumbers nodes_;
+};
 
 // One operation on the object. Leave out operations that certainly did not happen.
 template <class Model>
@@ -206,3 +282,96 @@ class ModelSearch {
 }  // namespace model_checking
 
 }  // namespace whitewater::linearizability
+
+namespace whitewater::linearizability::model_checking {
+
+// Finds a small set of answers that contradict each other.
+
+// Shrinks the core by forgetting answers. An operation whose answer is forgotten may still have
+// taken effect, or not. If the history then has a linearization, the answer was needed for the
+// contradiction. (Removing whole operations would prove nothing, because other operations may
+// depend on them.)
+template <class Model>
+class CoreSearch {
+  public:
+    CoreSearch(const std::vector<ModelOperation<Model>>& operations,
+               const std::vector<std::uint32_t>& members, const typename Model::State& initial,
+               const SearchBudget& budget)
+        : operations_(operations),
+          members_(members),
+          initial_(initial),
+          budget_(budget),
+          steps_(budget.steps),
+          forgotten_(operations.size()) {}
+
+    // Sets the core of `bad`.
+    void run(ModelVerdict& bad) {
+        for (const std::uint32_t i : members_)
+            if (operations_[i].answer) answers_.push_back(i);
+        std::sort(answers_.begin(), answers_.end(), [&](std::uint32_t a, std::uint32_t b) {
+            return operations_[a].returned < operations_[b].returned;
+        });
+        forget_answers_after_first_wrong();
+        forget_unneeded();
+        bad.core.assign(answers_.rbegin(), answers_.rend());
+        bad.is_core_minimal = is_minimal_;
+    }
+
+  private:
+    // Forgets all answers after the first wrong one, which it finds by bisection. That works
+    // because every prefix of a linearizable history is linearizable.
+    void forget_answers_after_first_wrong() {
+        std::size_t good = 0;
+        std::size_t bad = answers_.size();
+        while (bad - good > 1) {
+            const std::size_t middle = good + (bad - good) / 2;
+            const Judgement found = judge_without(middle, bad);
+            if (found == Judgement::undecided) break;
+            (found == Judgement::ok ? good : bad) = middle;
+            if (found == Judgement::not_linearizable) forget(middle, answers_.size());
+        }
+    }
+
+    // Tries to forget half of the answers at a time, then a quarter, and so on.
+    void forget_unneeded() {
+        for (std::size_t size = (answers_.size() + 1) / 2; size > 0; size /= 2) {
+            for (std::size_t end = answers_.size(); end > 0; end -= std::min(end, size)) {
+                const std::size_t from = end - std::min(end, size);
+                const Judgement found = judge_without(from, end);
+                if (found == Judgement::not_linearizable) forget(from, end);
+                if (found == Judgement::undecided && size == 1) is_minimal_ = false;
+            }
+        }
+    }
+
+    // Returns the verdict on the history in which these answers are forgotten, too.
+    Judgement judge_without(std::size_t from, std::size_t to) {
+        if (steps_ == 0 || (budget_.should_stop && budget_.should_stop()))
+            return Judgement::undecided;
+        for (std::size_t i = from; i < to; ++i) forgotten_[answers_[i]] = true;
+        const ModelVerdict verdict = ModelSearch<Model>(operations_, members_, forgotten_, initial_)
+                                         .run({.steps = std::min(steps_, budget_.steps / 50 + 1),
+                                               .memory = budget_.memory,
+                                               .should_stop = budget_.should_stop});
+        for (std::size_t i = from; i < to; ++i) forgotten_[answers_[i]] = false;
+        steps_ -= std::min(steps_, verdict.steps);
+        return verdict.judgement;
+    }
+
+    void forget(std::size_t from, std::size_t to) {
+        for (std::size_t i = from; i < to; ++i) forgotten_[answers_[i]] = true;
+        answers_.erase(answers_.begin() + static_cast<std::ptrdiff_t>(from),
+                       answers_.begin() + static_cast<std::ptrdiff_t>(to));
+    }
+
+    const std::vector<ModelOperation<Model>>& operations_;
+    const std::vector<std::uint32_t>& members_;
+    const typename Model::State& initial_;
+    const SearchBudget& budget_;
+    std::uint64_t steps_;                 // still available
+    std::vector<std::uint32_t> answers_;  // not forgotten; in the order of their returns
+    std::vector<bool> forgotten_;         // by operation
+    bool is_minimal_ = true;
+};
+
+}  // namespace whitewater::linearizability::model_checking

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "kv/linearizability/models/causes.hpp"
-#include "kv/linearizability/models/logged_words.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -6,9 +6,8 @@
 #include <map>
 
 #include "kv/linearizability/models/causes.hpp"
-#include "kv/linearizability/models/logged_words.hpp"
 #include "kv/linearizability/models/transactions.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -1,13 +1,14 @@
-// Finds and formats parts of EDN and JSON values.
+// Finds and formats values of EDN and JSON, and their numbers and characters.
 #include "kv/linearizability/recorded/datum.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <charconv>
 #include <utility>
 
-#include "kv/linearizability/recorded/characters.hpp"
-
 namespace whitewater::linearizability {
+
 namespace {
 
 std::string in_quotes(std::string_view text) {
@@ -87,6 +88,68 @@ std::string to_text(const Datum& datum) {
             break;
     }
     return '{' + text_of_items(datum) + '}';
+}
+
+// Recognizes JSON numbers and encodes characters as UTF-8.
+
+// A number has an optional sign, an integer without leading zeros, an optional fraction, and an
+// optional exponent.
+bool is_json_number(std::string_view text) {
+    const auto skip_any_of = [&](std::string_view characters) {
+        const bool is_there = !text.empty() && characters.find(text[0]) != std::string_view::npos;
+        if (is_there) text.remove_prefix(1);
+        return is_there;
+    };
+    const auto skip_digits = [&] {
+        const std::size_t count = std::min(text.find_first_not_of("0123456789"), text.size());
+        text.remove_prefix(count);
+        return count > 0;
+    };
+    skip_any_of("-");
+    if (!skip_any_of("0") && !skip_digits()) return false;
+    if (skip_any_of(".") && !skip_digits()) return false;
+    if (!skip_any_of("eE")) return text.empty();
+    skip_any_of("+-");
+    return skip_digits() && text.empty();
+}
+
+std::string plain_number(std::string_view word) {
+    std::string_view number = word.substr(word.starts_with('+') ? 1 : 0);
+    if (number.ends_with('M') || number.ends_with('N')) number.remove_suffix(1);
+    if (!is_json_number(number)) return std::string(word);
+    const std::string sign = number.starts_with('-') ? "-" : "";
+    const std::size_t e = std::min(number.find_first_of("eE"), number.size());
+    std::string_view power = e < number.size() ? number.substr(e + 1) : "0";
+    if (power.starts_with('+')) power.remove_prefix(1);
+    std::int16_t exponent = 0;
+    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc())
+        return std::string(word);
+    std::string digits(number.substr(sign.size(), e - sign.size()));
+    const std::size_t dot = std::min(digits.find('.'), digits.size());
+    digits.erase(dot, 1);
+    const std::size_t zeros = digits.find_first_not_of('0');
+    if (zeros == std::string::npos) return "0";
+    digits = digits.substr(zeros, digits.find_last_not_of('0') + 1 - zeros);
+    // The number is 0.DIGITS times 10 to the power of `point`.
+    const std::int64_t point =
+        static_cast<std::int64_t>(dot) - static_cast<std::int64_t>(zeros) + exponent;
+    constexpr std::int64_t max_zeros = 40;
+    if (point > max_zeros || point < -max_zeros)
+        return sign + "0." + digits + 'e' + std::to_string(point);
+    if (point <= 0)
+        return sign + "0." + std::string(static_cast<std::size_t>(-point), '0') + digits;
+    const auto whole = static_cast<std::size_t>(point);
+    if (whole < digits.size()) return sign + digits.insert(whole, ".");
+    return sign + digits + std::string(whole - digits.size(), '0');
+}
+
+void append_utf8(std::string& text, std::uint32_t point) {
+    const auto put = [&](std::uint32_t byte) { text += static_cast<char>(byte); };
+    if (point < 0x80) return put(point);
+    // The first byte begins with as many ones as there are bytes. Each other one holds six bits.
+    const std::uint32_t others = point < 0x800 ? 1 : point < 0x10000 ? 2 : 3;
+    put((0xFF80U >> others & 0xFF) | point >> 6 * others);
+    for (std::uint32_t i = others; i-- > 0;) put(0x80 | (point >> 6 * i & 0x3F));
 }
 
 }  // namespace whitewater::linearizability

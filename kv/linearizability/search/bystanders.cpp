@@ -1,11 +1,11 @@
 // Finds out which operations of unknown outcome are of use.
-#include "kv/linearizability/search/bystanders.hpp"
+#include "kv/linearizability/search/search.hpp"
 
 #include <algorithm>
 #include <string_view>
 
 #include "kv/linearizability/search/demand.hpp"
-#include "kv/linearizability/search/maybes.hpp"
+#include "kv/linearizability/search/lookahead.hpp"
 
 namespace whitewater::linearizability {
 namespace {

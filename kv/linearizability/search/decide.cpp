@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "kv/linearizability/blocks/blocks.hpp"
-#include "kv/linearizability/search/insertion.hpp"
 #include "kv/linearizability/search/search.hpp"
 
 namespace whitewater::linearizability {

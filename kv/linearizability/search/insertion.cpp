@@ -10,11 +10,9 @@
 //
 // Maybes that have no place yet may get one in the stretch if they were called before the mismatch
 // returned. Everything after the stretch returned later than that.
-#include "kv/linearizability/search/insertion.hpp"
+#include "kv/linearizability/search/search.hpp"
 
 #include <algorithm>
-
-#include "kv/linearizability/search/search.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -2,16 +2,88 @@
 #include "kv/linearizability/search/search.hpp"
 
 #include <algorithm>
+#include <cstdint>
+#include <vector>
 
-#include "kv/linearizability/blocks/mismatches.hpp"
-#include "kv/linearizability/search/bystanders.hpp"
-#include "kv/linearizability/search/insertion.hpp"
+#include "kv/linearizability/blocks/blocks.hpp"
+#include "kv/linearizability/history/key_history.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
+#include "kv/linearizability/search/configuration.hpp"
 #include "kv/linearizability/search/lookahead.hpp"
-#include "kv/linearizability/search/twins.hpp"
-#include "kv/linearizability/search/visited.hpp"
+#include "sim/base/hash.hpp"
 
 namespace whitewater::linearizability {
+
 namespace {
+
+// Finds *twins*: items with the same effect.
+
+// Returns a number for each item. Twins have equal numbers. All numbers are below the number of
+// items.
+std::vector<std::uint32_t> number_twins(const KeyHistory& history) {
+    std::vector<std::uint32_t> twins;
+    std::vector<Item> representatives;
+    ProbeTable known;
+    for (Item item = 0; item < history.items.size(); ++item) {
+        const ItemInfo& info = history.items[item];
+        std::uint64_t hash = combine(static_cast<std::uint64_t>(info.effect), info.needs);
+        hash = combine(hash, info.writes);
+        std::uint32_t twin = known.find(hash, [&](std::uint32_t i) {
+            const ItemInfo& other = history.items[representatives[i]];
+            return other.effect == info.effect && other.needs == info.needs &&
+                   other.writes == info.writes;
+        });
+        if (twin == ProbeTable::absent) {
+            twin = static_cast<std::uint32_t>(representatives.size());
+            known.insert(hash, twin);
+            representatives.push_back(item);
+        }
+        twins.push_back(twin);
+    }
+    return twins;
+}
+
+// Memoizes the configurations that a search has visited.
+
+class Visited {
+  public:
+    // Remembers the configuration. Returns false if one with the same memoization key was there
+    // before.
+    bool insert(const Configuration& configuration) {
+        const std::size_t start = words_.size();
+        configuration.append_memo_key(words_);
+        std::uint64_t hash = 0;
+        for (std::size_t i = start; i < words_.size(); ++i) hash = combine(hash, words_[i]);
+        const std::uint32_t known =
+            table_.find(hash, [&](std::uint32_t i) { return equal(i, start); });
+        if (known != ProbeTable::absent) {
+            words_.resize(start);
+            return false;
+        }
+        table_.insert(hash, static_cast<std::uint32_t>(starts_.size()));
+        starts_.push_back(start);
+        return true;
+    }
+
+    std::uint64_t bytes() const {
+        return 8 * (std::uint64_t{words_.size()} + starts_.size() + 4 * table_.size());
+    }
+
+  private:
+    // Returns true if key number `i` equals the key that starts at `start` and ends with words_.
+    bool equal(std::uint32_t i, std::size_t start) const {
+        const std::size_t from = starts_[i];
+        const std::size_t to = i + 1 < starts_.size() ? starts_[i + 1] : start;
+        if (to - from != words_.size() - start) return false;
+        return std::equal(words_.begin() + static_cast<std::ptrdiff_t>(from),
+                          words_.begin() + static_cast<std::ptrdiff_t>(to),
+                          words_.begin() + static_cast<std::ptrdiff_t>(start));
+    }
+
+    std::vector<std::uint64_t> words_;  // the keys, one after the other
+    std::vector<std::size_t> starts_;
+    ProbeTable table_;  // references are indices into starts_
+};
 
 class Search {
   public:

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "kv/linearizability/history/key_history.hpp"
 #include "kv/linearizability/history/verdict.hpp"
 #include "kv/linearizability/search/configuration.hpp"
 
@@ -34,5 +35,30 @@ struct SearchResult {
 enum class Fitting : std::uint8_t { into_gaps, into_stretches };
 SearchResult search(KeyHistory& history, const SearchBudget& budget,
                     Fitting fitting = Fitting::into_stretches);
+
+// Removes operations of unknown outcome that can't matter.
+
+// Removes *bystanders*: maybes that no item can need, whatever the order is. There are two kinds:
+// - maybes that write a value that no item needs and that can't become a needed value by appending;
+// - maybes that append a text that occurs in no needed value.
+//
+// If an order contains such a maybe, the order without it is just as good. Consider what follows
+// the maybe, up to the next write. No read can be there, because nobody needs the maybe's result.
+// Only appends can, and nobody needs their results either.
+//
+// Removes nothing if there is a mismatch, because a maybe that nobody needs may still make the
+// mismatch legal.
+void drop_bystanders(KeyHistory& history);
+
+// Inserts mismatches into an order that has no gap for them, by reordering a part of it.
+
+// Inserts `mismatches` into `order`, a linearization of other musts of `history` and some maybes.
+// For each mismatch, this searches for a new order of a stretch around it that has a place for the
+// mismatch and leads from the same value to the same value. Deducts the items that it examines from
+// `budget.visits`.
+//
+// Returns false if this does not succeed quickly. That proves nothing, and `order` is then useless.
+bool insert_mismatches(const KeyHistory& history, const std::vector<Item>& mismatches,
+                       std::vector<Item>& order, SearchBudget& budget);
 
 }  // namespace whitewater::linearizability

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "raft/guest/bookkeeping/sealed_state.hpp"
+#include "raft/guest/bookkeeping/disk_contents.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {

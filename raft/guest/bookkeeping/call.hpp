@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/guest/bookkeeping/disk_files.hpp"
 #include "raft/guest/whitewater.h"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -56,9 +56,8 @@ struct RecordedCall {
         // A range of RecordedCall::changes. The element at `end` is the observation that the save
         // has begun.
         Part changes;
-        // The kind of storage action. All but `save` come from a guest's own storage code, and
-        // share this struct because Action can't gain an alternative. Of those, only an intent (a
-        // save begins) and a promise (it succeeded) have `changes`. An intent's `persisting` isn't
+        // All but `save` come from a guest's own storage code. Of those, only an intent (a save
+        // begins) and a promise (it succeeded) have `changes`. An intent's `persisting` isn't
         // reported.
         enum class Stage : std::uint8_t { save, intent, promise, file, other };
         Stage stage = Stage::save;
@@ -76,15 +75,16 @@ struct RecordedCall {
         std::uint64_t index = 0;  // the command's log index as the adapter gave it; 0: unknown
         ByteRange command;
         Part entries;
-        // If set, this action is no command, but the answer or observation at this position of
-        // RecordedCall::said.
-        std::optional<std::size_t> said{};
+    };
+    // An answer or an observation of the guest's own state machine.
+    struct Saying {
+        std::size_t position = 0;  // in RecordedCall::said
     };
     struct Reporting {
         std::size_t status = 0;
     };
     using Action =
-        std::variant<Saving, Sending, Restoring, Applying, Refused, ReadAnswer, Reporting>;
+        std::variant<Saving, Sending, Restoring, Applying, Saying, Refused, ReadAnswer, Reporting>;
 
     // A status with copies of its lists. Moving it keeps them in place.
     struct Status {

@@ -2,13 +2,17 @@
 #pragma once
 
 #include <algorithm>
+#include <any>
+#include <array>
+#include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "raft/guest/call_watcher.hpp"
+#include "raft/guest/adapter.hpp"
 #include "raft/guest/bookkeeping/reporter.hpp"
 
 namespace whitewater::raft::guest {
@@ -76,6 +80,28 @@ struct Context {
     // The server halts or shuts down, so `call.leaves` ends its process but not its membership.
     bool stays_member = false;
     bool has_formed = false;  // the adapter has reported that all initial members have joined
+};
+
+// Holds what the harness must remember when a crash destroys a Guest.
+
+// The memory of one run, which all starts of all its servers share.
+struct RunMemory {
+    // Describes a log up to one entry.
+    struct Prefix {
+        std::uint64_t log_hash = 0;
+        EntryId configured;
+    };
+
+    // Returns null outside a simulated cluster.
+    static RunMemory* find(const StateMachine* machine) {
+        std::any* memo = machine == nullptr ? nullptr : machine->run_memo();
+        if (memo != nullptr && !memo->has_value()) memo->emplace<RunMemory>();
+        return std::any_cast<RunMemory>(memo);
+    }
+
+    std::map<EntryId, Prefix> applied_prefixes;        // see OwnSnapshots
+    std::set<EntryId> successors_of_snapshots;         // see Disk
+    std::array<MonotonicClock, max_nodes + 1> clocks;  // by server
 };
 
 }  // namespace whitewater::raft::guest

@@ -6,12 +6,12 @@
 #include <vector>
 
 #include "raft/core/configuration_log.hpp"
-#include "raft/interface/consensus.hpp"
+#include "raft/core/log.hpp"
+#include "raft/core/output.hpp"
 #include "raft/guest/bookkeeping/disk_contents.hpp"
 #include "raft/guest/bookkeeping/disk_files.hpp"
 #include "raft/guest/whitewater.h"
-#include "raft/core/log.hpp"
-#include "raft/core/output.hpp"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string_view>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/guest/bookkeeping/call.hpp"
+#include "raft/interface/consensus.hpp"
 #include "sim/base/bytes.hpp"
 
 namespace whitewater::raft::guest {

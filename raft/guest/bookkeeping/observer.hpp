@@ -6,11 +6,11 @@
 #include <span>
 #include <vector>
 
+#include "raft/core/log.hpp"
+#include "raft/core/output.hpp"
 #include "raft/guest/bookkeeping/envelope.hpp"
 #include "raft/guest/whitewater.h"
-#include "raft/core/log.hpp"
 #include "raft/interface/observation.hpp"
-#include "raft/core/output.hpp"
 
 namespace whitewater::raft::guest {
 

@@ -57,6 +57,9 @@ void Guest::step(LocalTime now, const Input& input, Effects& effects) {
                    [this](const Packet& packet) { accept(packet); },
                    [this](const Synced& sync) { synced(sync); },
                    [this](const Propose& proposal) { accept(proposal); },
+                   [this](const Operate& operation) {
+                       accept(Event{WW_OPERATION, operation.name, operation.random});
+                   },
                    [this](const ChangeMembers& request) { accept(request); },
                    [this](const TransferLeadership& request) {
                        accept(Event{WW_TRANSFER_LEADERSHIP, {}, 0, request.to});
@@ -130,8 +133,6 @@ void Guest::peer_ended(NodeId peer, std::uint64_t incarnation) {
 }
 
 void Guest::accept(const Propose& proposal) {
-    if (proposal.is_operation)
-        return accept(Event{WW_OPERATION, proposal.command, proposal.id.value});
     context_->effects->proposed = Proposed{Proposed::Answer::later, {}, nobody};
     if (!context_->has_own_state())
         return accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});

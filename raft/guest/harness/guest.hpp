@@ -9,16 +9,39 @@
 #include <string_view>
 #include <vector>
 
-#include "raft/interface/consensus.hpp"
 #include "raft/guest/adapter.hpp"
 #include "raft/guest/bookkeeping/call.hpp"
 #include "raft/guest/bookkeeping/disk.hpp"
 #include "raft/guest/bookkeeping/envelope.hpp"
-#include "raft/guest/harness/harness.hpp"
 #include "raft/guest/bookkeeping/observer.hpp"
 #include "raft/guest/bookkeeping/reporter.hpp"
+#include "raft/guest/whitewater.h"
+#include "raft/interface/consensus.hpp"
 
 namespace whitewater::raft::guest {
+
+// The functions that an adapter calls. Each passes on to the Guest that it belongs to.
+
+class CallWatcher;
+class Guest;
+struct WorkSize;
+
+struct Harness : ww_harness {
+    explicit Harness(Guest& owning_guest);
+
+    Guest& owner;
+    bool is_in_call = false;         // true while the adapter may call these functions
+    CallWatcher* watcher = nullptr;  // if set, it hears of each call of these functions
+
+  private:
+    template <auto function, class Body>
+    void receive(Body body);
+    template <class Act>
+    static void perform(ww_harness* harness, const char* function, WorkSize demand, Act act);
+    void add_later_functions();
+    void add_functions_for_files();
+    void add_functions_for_own_state();
+};
 
 class ActionRecorder;
 class Applier;

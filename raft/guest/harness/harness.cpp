@@ -8,10 +8,10 @@
 #include <new>
 #include <utility>
 
+#include "raft/guest/adapter.hpp"
 #include "raft/guest/harness/actions.hpp"
-#include "raft/guest/call_watcher.hpp"
-#include "raft/guest/own_files/own_store.hpp"
 #include "raft/guest/harness/guest.hpp"
+#include "raft/guest/own_files/own_store.hpp"
 #include "raft/guest/own_state/own_state.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/check_failure.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/guest/own_state/hidden_log.hpp"
+#include "raft/guest/own_state/own_state.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -56,8 +56,10 @@ void Playback::play() {
 // slow state machine.
 bool Playback::begins_to_wait(const RecordedCall::Action& action) {
     const auto* applying = std::get_if<RecordedCall::Applying>(&action);
-    if (applying == nullptr) return false;
-    if (!context_.has_own_state() && applying->command.begin == applying->command.end) return false;
+    if (applying == nullptr && !std::holds_alternative<RecordedCall::Saying>(action)) return false;
+    const bool has_command =
+        applying != nullptr && applying->command.begin != applying->command.end;
+    if (!context_.has_own_state() && !has_command) return false;
     if (std::exchange(has_applied_in_call_, true)) return false;
     if (context_.machine == nullptr || context_.adapter.supports(WW_SUPPORTS_LATE_APPLYING))
         return false;
@@ -108,7 +110,6 @@ void Playback::play(const RecordedCall::Restoring& restoring) {
 }
 
 void Playback::play(const RecordedCall::Applying& applying) {
-    if (applying.said) return play_state_machine_output(*applying.said);
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
         Applied& entry = context_.effects->applied.emplace_back(context_.call.applied[i]);
         context_.reporter.relies_on(played_, entry.entry.index);
@@ -118,9 +119,9 @@ void Playback::play(const RecordedCall::Applying& applying) {
 
 // Passes on an answer or an observation of the guest's own state machine, and adds the ID of its
 // entry to an answer. An adapter may answer before it saves, so that term is known only now.
-void Playback::play_state_machine_output(std::size_t position) {
+void Playback::play(const RecordedCall::Saying& saying) {
     auto* answer = std::get_if<OwnAnswer>(
-        &context_.effects->said.emplace_back(std::move(context_.call.said[position])));
+        &context_.effects->said.emplace_back(std::move(context_.call.said[saying.position])));
     if (answer == nullptr) return;
     const Index index = std::exchange(answer->entry, {}).index;
     const Log& log = context_.disk.log();

@@ -85,10 +85,10 @@ class Playback {
     void play(const RecordedCall::Sending& sending);
     void play(const RecordedCall::Restoring& restoring);
     void play(const RecordedCall::Applying& applying);
+    void play(const RecordedCall::Saying& saying);
     void play(const Refused& refused) const { context_.effects->refused.push_back(refused); }
     void play(const ReadAnswer& answer) const { context_.effects->reads.push_back(answer); }
     void play(const RecordedCall::Reporting& reporting);
-    void play_state_machine_output(std::size_t position);
     void place_commands(RecordedCall::Part changes);
     ByteRange copy_out(ByteRange range);
 

@@ -1,14 +1,13 @@
 // Starts a guest with its settings and the contents of its disk.
 #include <algorithm>
 
+#include "raft/guest/bookkeeping/context.hpp"
 #include "raft/guest/harness/actions.hpp"
 #include "raft/guest/harness/fallible_store.hpp"
-#include "raft/guest/own_files/own_store.hpp"
 #include "raft/guest/harness/guest.hpp"
 #include "raft/guest/harness/planning.hpp"
 #include "raft/guest/harness/playback.hpp"
-#include "raft/guest/bookkeeping/run_memory.hpp"
-#include "raft/guest/own_state/hidden_log.hpp"
+#include "raft/guest/own_files/own_store.hpp"
 #include "raft/guest/own_state/own_state.hpp"
 #include "raft/storage/refusal.hpp"
 #include "sim/base/activity.hpp"

@@ -10,7 +10,7 @@
 #include "raft/guest/adapter.hpp"
 #include "raft/invariants/judge/traits.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::raft::guest {
 

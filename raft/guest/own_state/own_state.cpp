@@ -1,12 +1,14 @@
 // The requests, answers, and observations of a guest's own state machine.
 #include "raft/guest/own_state/own_state.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/adapter.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::raft::guest {
@@ -14,7 +16,7 @@ namespace whitewater::raft::guest {
 namespace {
 
 void record_output(RecordedCall& call, std::variant<OwnAnswer, SequenceItem> said) {
-    call.actions.emplace_back(RecordedCall::Applying{0, {}, {}, call.said.size()});
+    call.actions.emplace_back(RecordedCall::Saying{call.said.size()});
     call.said.push_back(std::move(said));
 }
 
@@ -72,6 +74,85 @@ void record_observation(Context& context, const ww_observation& given) {
                                              printable(utf8_prefix(data, longest_shown)) +
                                                  (data.size() > longest_shown ? "..." : ""),
                                              given.subscriber, given.from, given.is_progress != 0});
+}
+
+// Converts a guest's own snapshots to the form that our disk and checkers need, and back.
+
+OwnSnapshots::OwnSnapshots(const StateMachine& machine, const Disk& disk)
+    : machine_(machine), disk_(disk), memory_(RunMemory::find(&machine)) {
+    CHECK(memory_ != nullptr, "a guest with its own state runs only in a simulated cluster");
+}
+
+void OwnSnapshots::note_applied(Index index) {
+    memory_->applied_prefixes[disk_.log().id_at(index)] = {disk_.log().hash_at(index),
+                                                           disk_.configured_at(index)};
+}
+
+// Turns a guest's own snapshot into one that the checkers can read: an empty state of our own state
+// machine, sealed with the hash of the log up to its last entry. The guest's bytes travel in the
+// metadata. Throws if no server has applied that entry, because then no such state can exist.
+ww_snapshot OwnSnapshots::wrapped(const ww_snapshot& own) {
+    const EntryId last{{own.term}, {own.index}};
+    const auto found = memory_->applied_prefixes.find(last);
+    if (found == memory_->applied_prefixes.end())
+        throw ConsensusFailure{
+            "impossible snapshot",
+            fmt::format("a snapshot ends with entry {} of term {}, which no server has applied",
+                        own.index, Term{own.term}),
+            "", "wrong_state"};
+    const StateMachine::State empty = machine_.state_after(std::nullopt, {});
+    sealed_ = SealedState::seal({last.index, empty.bytes, empty.hash},
+                                Log(last, found->second.log_hash), found->second.configured);
+    metadata_.clear();
+    // unwrapped() reads the two parts in this order.
+    for (const ww_bytes& part : {own.state, own.metadata}) Writer(metadata_).blob(view_of(part));
+    return {own.index, own.term, bytes_of(sealed_.bytes()), bytes_of(metadata_)};
+}
+
+ww_snapshot OwnSnapshots::unwrapped(ww_snapshot saved) {
+    Reader parts(view_of(saved.metadata));
+    saved.state = bytes_of(parts.blob());
+    saved.metadata = bytes_of(parts.blob());
+    return saved;
+}
+
+// Reports the status of a guest whose log we can't see to the checkers.
+
+void start_with_hidden_log(Context& context) {
+    context.observer.recovered({}, context.disk.log());
+    context.observer.missing(Evidence::votes);
+    if (context.settings.incarnation > 1) return;  // the first start reported what else is missing
+    for (auto i = static_cast<int>(Evidence::votes); i <= static_cast<int>(Evidence::changes); ++i)
+        context.observer.missing(static_cast<Evidence>(i));
+}
+
+// Tells the checkers the role, the commit index, and the members from a status, which is all that
+// they learn about such a server. It reports members only when a leader has applied all commits.
+void report_hidden_log_status(const ww_status& status, Context& context, Applier& applier) {
+    Observer& observer = context.observer;
+    const bool leads = status.role == WW_LEADER;
+    if (leads && status.term == 0) observer.missing(Evidence::roles);
+    if (Term{status.term} != observer.term()) observer.step_down();
+    observer.role(status);
+    // An adapter may report only one of the two indexes, so each stands in for the other.
+    const Index commit{std::max(status.commit_index, status.applied_index)};
+    const Index applied = status.applied_index == 0 ? commit : Index{status.applied_index};
+    observer.commit(commit, context.disk.log(), {});
+    if (applied != applier.applied())
+        // The entries are hidden, so one no-op stands for all that the server has applied.
+        context.effects->applied.push_back({{{}, applied}, EntryKind::noop, {}});
+    applier.jump_to(applied);
+
+    // If n1 bootstraps alone, that doesn't remove n2 and n3. Restarts and spares come later.
+    if (context.adapter.supports(WW_FORMS_CLUSTER) && !context.has_formed &&
+        context.settings.incarnation == 1 &&
+        !context.settings.spares.contains(context.settings.self))
+        return;
+    // A server that joins or replays its log passes through members that are long gone.
+    if (!leads || applied != commit || !context.adapter.supports(WW_SUPPORTS_MEMBERSHIP)) return;
+    if (status.members == nullptr) return observer.missing(Evidence::members);
+    if (!observer.uses_members_of(status) || observer.configured().term != observer.term())
+        observer.configuration(status, {observer.term(), commit});
 }
 
 }  // namespace whitewater::raft::guest

@@ -3,16 +3,17 @@
 // Checkers, steps, and the liveness phase report what they see, with facts. The first row that
 // fits decides, and a finding without one stands. Each row obeys four laws:
 //
-//   1. A commit is judged when something relies on it. raft/guest/bookkeeping/reporter.hpp says when.
+//   1. A commit is judged when something relies on it. raft/guest/bookkeeping/reporter.hpp says
+//   when.
 //   2. A run never teaches the judge to forgive. Only facts and declared traits count.
 //   3. A forgiven failure is never a plain pass: it is advice, or the result names it.
 //      A `lawful` row describes something that is no failure.
 //   4. A check that lacks its evidence is skipped and named (raft/invariants/safety/names.hpp).
 //
-// Two neighbors forgive nothing by themselves. follows.hpp establishes the fact that a finding
+// Two neighbors forgive nothing by themselves. safety/known.hpp establishes the fact that a finding
 // follows from a known one. liveness_phase.hpp says which servers must recover, and by when.
 //
-// The table lies in this layer because a SafetyChecker works alone, too. scenarios/runner/judge
+// The table lies in this layer because a SafetyChecker works alone, too. scenarios/verdict
 // applies it to whole runs. A new family of Rafts gets a row here, and a trait only if no general
 // rule describes it.
 #include "raft/invariants/judge/table.hpp"

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,13 +17,36 @@
 #include "raft/interface/observation.hpp"
 #include "raft/invariants/safety/entries.hpp"
 #include "raft/invariants/safety/findings.hpp"
-#include "raft/invariants/safety/ledger.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/observed_server.hpp"
-#include "raft/invariants/safety/quorums.hpp"
 #include "raft/invariants/safety/safety.hpp"
-#include "raft/invariants/safety/sequences.hpp"
+#include "sim/base/ids.hpp"
 
 namespace whitewater::raft {
+
+// The sequences that a guest's own state machine has observed, and how far its subscribers are.
+
+// The values that the servers' own state machines have reported for numbered sequences, such as
+// etcd's revisions, and the progress of each subscriber, such as a watch.
+struct Sequences {
+    // The first report of a position, which all later ones must match.
+    struct FirstSeen {
+        NodeId by;
+        std::uint64_t hash = 0;
+        std::string shown;  // the value, as messages print it
+        std::uint64_t event = 0;
+    };
+    struct Subscriber {
+        // The position in the sequence that the subscriber must get next; 0: any.
+        std::uint64_t next = 0;
+        std::uint64_t event = 0;  // the event of the subscriber's latest delivery; 0: none
+    };
+    using Name = std::pair<std::string, std::uint64_t>;  // a sequence, and a position or subscriber
+
+    std::map<Name, FirstSeen> positions;
+    // Each server's subscribers, such as watches. A restart removes them.
+    std::map<NodeId, std::map<Name, Subscriber>> subscribers;
+};
 
 struct ViolationDetails {
     std::string sentence;
@@ -155,7 +179,7 @@ class Checkers {
         Index kept{};    // the new log has been seen to equal `log` up to here
     };
 
-    // -- quorums/forced_cluster.cpp
+    // -- forced_cluster.cpp
     void forced(const Observation& o);
     void observe_in_forced_cluster(const Observation& o);
     void inherit(const Observation& o);
@@ -183,7 +207,7 @@ class Checkers {
     void monotonic_term(const ObservedServer& s, Term term);
     void monotonic_term_on_disk(const ObservedServer& s, Term term);
 
-    // -- quorums/unproven_leaders.cpp
+    // -- elections.cpp: leaders whose own vote isn't on disk
     bool has_own_vote(const ObservedServer& s, Term term) const;
     void prove_election(ObservedServer& s);
     void heard_from_leader(Term term, NodeId listener);
@@ -218,7 +242,7 @@ class Checkers {
     bool commit_within_log(const ObservedServer& s, EntryId entry);
     void monotonic_commit(const ObservedServer& s, Index index);
 
-    // -- quorums/commitment.cpp: what is committed in fact
+    // -- commits.cpp: what is committed in fact
     // Returns the term in which this entry of the server's log was committed. Returns nullopt if it
     // isn't committed, or if the committed log reaches its index already.
     std::optional<Term> term_of_commit(const ObservedServer& s, EntryId entry) const;
@@ -307,19 +331,19 @@ class Checkers {
         return configuration_at(s.log, s.log.last().index).configuration;
     }
 
-    // -- committed_configuration.cpp
+    // -- configurations.cpp: committed_configuration
     const ConfigurationEntry* unapplied_change(const ObservedServer& s) const;
     void committed_configuration_at_election(const ObservedServer& s);
     void committed_configuration_at_change(const ObservedServer& s, EntryId entry);
 
-    // -- leadership/entries_from_winner.cpp
+    // -- elections.cpp: entries_from_winner
     void entries_from_winner(ObservedServer& s, const SentMessage& message);
 
-    // -- leadership/read_is_confirmed.cpp
+    // -- reads.cpp: read_is_confirmed
     NodeSet leaders_behind(const ServedRead& read) const;
     bool has_confirmed(const ObservedServer& leader, NodeSet senders, std::uint64_t since) const;
 
-    // -- leases.cpp
+    // -- reads.cpp: exclusive_lease
     void leased(ObservedServer& s, Time end);
     void exclusive_lease_at_commit(const ObservedServer& s, Term in);
     void exclusive_lease_of_holders(const ObservedServer& s);

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "raft/invariants/safety/term_runs.hpp"
 #include "raft/interface/types.hpp"
+#include "raft/invariants/safety/term_runs.hpp"
 
 namespace whitewater::raft {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 

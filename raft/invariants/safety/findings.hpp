@@ -12,9 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "raft/invariants/safety/evidence.hpp"
-#include "raft/invariants/safety/names.hpp"
 #include "raft/interface/types.hpp"
+#include "raft/invariants/safety/names.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
@@ -144,5 +143,12 @@ class Findings {
     EvidenceSet missing_;
     std::bitset<check_count> is_skipped_;
 };
+
+// Words the loss of a read's log entry, so that users don't mistake it for a lost write.
+
+// The phrase that marks a violation as being about a read. libraft appends "get x" to its log, and
+// answers when it applies that entry. If a later leader lacks the entry, no data is gone. But the
+// violation has the ID of a lost write, because released IDs never change.
+inline constexpr std::string_view logged_read = "logged read";
 
 }  // namespace whitewater::raft

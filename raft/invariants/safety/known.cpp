@@ -1,10 +1,15 @@
-// Decides whether a violation concerns a term or an entry that a broken rule, listed with
-// `--known`, has put at risk.
+// Decides which violations are known, and which follow from a known one.
 #include "raft/invariants/safety/known.hpp"
 
 #include <algorithm>
+#include <utility>
+
+#include "raft/invariants/judge/table.hpp"
 
 namespace whitewater::raft {
+
+// Decides whether a violation concerns a term or an entry that a broken rule, listed with
+// `--known`, has put at risk.
 
 namespace {
 
@@ -193,6 +198,226 @@ bool KnownHazards::explains(const Hazard& hazard, Symptom symptom, const Observe
         return cluster.committed.last().index <= hazard.reach && !is_safe(hazard.entry, cluster);
     if (hazard.stake == AtRisk::promised_vote) return has_leader && hazard.is_forgotten;
     return has_leader || hazard.stake == AtRisk::everything;
+}
+
+// Lists which broken rules of Raft can break which others, and what each one puts at risk.
+
+namespace {
+
+using enum Check;
+
+// Pairs of rules: a correct server can break the second because some server has broken the first.
+// If n2 acknowledges an entry before it is on disk, a correct leader commits it with too few
+// durable copies. For the safety properties that a rule can break, see harms_of().
+constexpr std::pair<Check, Check> cause_effect_rules[] = {
+    {persisted_before_sent, quorum_recount},
+    {persisted_before_sent, acknowledged_before_durable},
+    {persisted_before_sent, vote_once_per_term},
+    {counts_votes_sent, quorum_recount},
+    {match_is_acknowledged, quorum_recount},
+    {match_is_acknowledged, acknowledged_before_durable},
+    {quorum_recount, acknowledged_before_durable},
+    {leader_commits_first, acknowledged_before_durable},
+    {contiguous_log, keeps_committed},
+    {removes_only_conflicts, keeps_committed},
+    {removes_only_conflicts, acknowledged_before_durable},
+    {keeps_committed, acknowledged_before_durable},
+    {durable_state_recovered, vote_once_per_term},
+    {durable_state_recovered, acknowledged_before_durable},
+    {monotonic_term, vote_once_per_term},
+    {monotonic_term, keeps_saved_vote},
+    {keeps_saved_vote, vote_once_per_term},
+    {latest_configuration, members_as_requested},
+    {latest_configuration, quorum_recount},
+    {latest_configuration, acknowledged_before_durable},
+    {latest_configuration, overlapping_quorums},
+    {overlapping_quorums, acknowledged_before_durable},
+    {one_change_at_a_time, acknowledged_before_durable},
+    {committed_configuration, quorum_recount},
+    {committed_configuration, acknowledged_before_durable},
+    {latest_configuration, read_is_confirmed},
+    {snapshot_members, snapshot_members},
+    {snapshot_members, latest_configuration},
+    {snapshot_members, members_as_requested},
+    {snapshot_members, quorum_recount},
+    {snapshot_members, acknowledged_before_durable},
+    {exclusive_lease, exclusive_lease},
+};
+
+// Returns true if no other server can make a correct one break this rule. For example, a correct
+// server never votes twice in a term, even after the logs have diverged.
+bool is_local_rule(const Violation& violation) {
+    constexpr Check rules[] = {
+        counts_votes_sent,     vote_once_per_term,      monotonic_term,  match_is_acknowledged,
+        commits_own_term_only, durable_state_recovered, keeps_saved_vote};
+    return stake_of(violation) == AtRisk::promised_vote ||
+           std::count(std::begin(rules), std::end(rules), check_of(violation)) > 0;
+}
+
+}  // namespace
+
+Check check_of(const Violation& violation) {
+    return *check_named(violation.property);
+}
+
+// Returns what a broken rule puts at risk, which limits the later violations that it can explain. A
+// rule about configurations or about who may lead risks everything. For most others, it matters
+// whether the violation names an entry, or is only about a term or a vote.
+AtRisk stake_of(const Violation& hazard) {
+    const Check check = check_of(hazard);
+    if (check == overlapping_quorums || check == one_change_at_a_time ||
+        check == latest_configuration || check == contiguous_log || check == members_as_requested ||
+        check == committed_configuration || check == entries_from_winner)
+        return AtRisk::everything;
+    if (check == snapshot_members) return AtRisk::snapshot;
+    if (check == exclusive_lease || check == read_covers_writes || check == read_is_confirmed)
+        return AtRisk::lease;
+    if (hazard.entries.empty())
+        return check == persisted_before_sent ? AtRisk::promised_vote : AtRisk::election;
+    if (check == persisted_before_sent) return AtRisk::promised_entries;
+    const bool is_removal = check == removes_only_conflicts || check == keeps_committed ||
+                            check == durable_state_recovered;
+    return is_removal ? AtRisk::removed_entries : AtRisk::commit;
+}
+
+bool can_lead_to(Check cause, Check effect) {
+    if (is_property(effect)) return harms_of(cause).contains(effect);
+    return std::count(std::begin(cause_effect_rules), std::end(cause_effect_rules),
+                      std::pair(cause, effect)) > 0;
+}
+
+const ExcusedViolation* divergence_in(const std::vector<ExcusedViolation>& excused) {
+    for (const ExcusedViolation& known : excused)
+        if (known.violation.gravity == Gravity::harm &&
+            can_lead_to(check_of(known.violation), state_machine_safety))
+            return &known;
+    return nullptr;
+}
+
+// Once a violation listed with `--known` has made the logs diverge, it explains most later ones.
+// There are two exceptions. First, n1 commits entry 5 without a majority (quorum_recount), and that
+// same event replaces a committed entry (state_machine_safety). The missing majority caused the
+// known violation, so it is still reported. Second, a server has no excuse for breaking a rule that
+// doesn't depend on the others.
+std::string harm_behind(const Violation& violation, const std::vector<ExcusedViolation>& excused) {
+    if (check_of(violation) == read_covers_writes)
+        return cause_of_wrong_answer(violation.event, violation.involved, excused);
+    const ExcusedViolation* harm = divergence_in(excused);
+    if (harm == nullptr || violation.event < harm->violation.event) return {};
+    if (violation.gravity != Gravity::hazard) return harm->word;
+    const bool is_cause = violation.event == harm->violation.event &&
+                          can_lead_to(check_of(violation), check_of(harm->violation));
+    return is_cause || is_local_rule(violation) ? "" : harm->word;
+}
+
+// Looks for an earlier known violation that can break linearizability. A broken property or a wrong
+// configuration explains any wrong answer, but a bad lease only those of the servers involved.
+std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
+                                  const std::vector<ExcusedViolation>& excused) {
+    for (const ExcusedViolation& known : excused) {
+        const Violation& cause = known.violation;
+        if (cause.event > event || cause.gravity == Gravity::advice ||
+            !can_lead_to(check_of(cause), linearizability))
+            continue;
+        // `--known unobserved_violation` covers a stale read index that no client noticed. It
+        // doesn't cover a wrong answer that a client got.
+        if (is_early_warning(cause.property) && check_in(known.word) != cause.property) continue;
+        const bool has_answered = std::any_of(
+            servers.begin(), servers.end(), [&](NodeId id) { return known.servers.contains(id); });
+        if (cause.gravity == Gravity::harm || stake_of(cause) == AtRisk::everything ||
+            (stake_of(cause) == AtRisk::lease && has_answered))
+            return known.word;
+    }
+    return {};
+}
+
+// Decides which violations are harmless, and which follow from ones listed with `--known`.
+
+namespace {
+
+// Returns the `--known` value for an early vote request, if that explains the violation; otherwise
+// an empty string. n1 asks for votes before term 3 is on its disk, which the user knows. It wins,
+// and sends entries while term 3 still isn't on disk. That is the same mistake.
+std::string known_early_vote_request(const Violation& violation, const Findings& findings,
+                                     const ObservedCluster& cluster) {
+    if (violation.id != "persisted_before_sent.replication") return {};
+    const ObservedServer& sender = cluster.servers[violation.involved.front().value];
+    if (sender.asked_in <= sender.disk.term()) return {};
+    return findings.word_for(violation_of(Check::persisted_before_sent, "vote_request", ""));
+}
+
+// Returns the event of the first violation that the server of `hazard` (a broken rule) caused at
+// the same instant. One call into another Raft yields several events, and we only infer their
+// order, so it says nothing about causes.
+std::uint64_t start_of_call(const Violation& hazard, const std::vector<Violation>& earlier) {
+    std::uint64_t start = hazard.event;
+    for (auto other = earlier.rbegin(); other != earlier.rend() && other->at == hazard.at;
+         ++other) {
+        if (other->involved.empty() || hazard.involved.empty() ||
+            other->involved.front() != hazard.involved.front())
+            break;
+        start = other->event;
+    }
+    return start;
+}
+
+}  // namespace
+
+std::optional<Excuse> Ledger::excuse_for(Check check, Facts facts) const {
+    const JudgeRow* row = row_for(name_of(check), facts, traits);
+    if (row == nullptr) return Excuse{};
+    return row->ruling == Ruling::lawful ? std::nullopt : std::optional(row->reason);
+}
+
+bool Ledger::wants(Check check, Excuse excuse) {
+    const Gravity gravity = excuse.empty() ? check_row(check).gravity : Gravity::advice;
+    if (!findings.fails(gravity))
+        return gravity != Gravity::advice || advised_.insert({check, excuse}).second;
+    if (findings.has_room(check, gravity) || (causes && causes->has_room())) return true;
+    findings.count_only(check);
+    return false;
+}
+
+// Records a violation. Within one call into the Raft, the checkers may report a broken property
+// before the broken rule that caused it. So a rule listed with `--known` may also explain the
+// earlier violations of its call. But once a property is broken for no known reason, that may be
+// the cause of anything later, so no listed rule explains those.
+void Ledger::add(Violation violation, Excuse excuse, const ObservedCluster& cluster) {
+    const Check check = check_of(violation);
+    if (!excuse.empty()) violation.gravity = Gravity::advice;
+    if (causes && findings.fails(violation.gravity) && !findings.is_skipped(check))
+        causes->add(violation, cluster);
+    // Without any `--known`, nothing can be excused as a consequence.
+    if (!findings.ignores_any()) return findings.add(check, std::move(violation));
+
+    std::string word = findings.word_for(violation);
+    if (word.empty()) word = known_early_vote_request(violation, findings, cluster);
+    const bool is_known_hazard = !word.empty() && violation.gravity == Gravity::hazard;
+    if (is_known_hazard) known_hazards_.note(violation, word, cluster);
+    const std::uint64_t first_excusable_event =
+        is_known_hazard ? start_of_call(violation, findings.all()) : violation.event;
+    findings.add(check, std::move(violation));
+    const Violation* harm = findings.first_property();
+    const bool is_after_harm = harm != nullptr && harm->event < first_excusable_event;
+    if (is_after_harm && word.empty()) return;
+    findings.excuse_consequences(first_excusable_event, [&](const Violation& recorded) {
+        // A known early vote request is the same mistake, and no consequence. So it still counts
+        // after a broken property.
+        const std::string request = known_early_vote_request(recorded, findings, cluster);
+        return is_after_harm || !request.empty() ? request
+                                                 : known_hazards_.cause_of(recorded, cluster);
+    });
+}
+
+void Ledger::restarted(NodeId server, CastVote found) {
+    known_hazards_.restarted(server, found);
+    if (causes) causes->restarted(server, found);
+}
+
+std::string Ledger::known_cause_of(Symptom symptom, const ObservedCluster& cluster) const {
+    const ExcusedViolation* harm = divergence_in(findings.excused());
+    if (harm != nullptr) return harm->word;
+    return findings.first_property() != nullptr ? "" : known_hazards_.cause_of(symptom, cluster);
 }
 
 }  // namespace whitewater::raft

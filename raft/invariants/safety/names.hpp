@@ -8,11 +8,47 @@
 #include <initializer_list>
 #include <optional>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
-#include "raft/invariants/safety/evidence_set.hpp"
+#include "raft/interface/observation.hpp"
 
 namespace whitewater::raft {
+
+// Sets of the kinds of evidence that a server can report.
+
+// A set of the things that a Raft reports to the checkers, such as its roles or its commits.
+class EvidenceSet {
+  public:
+    constexpr EvidenceSet() = default;
+    constexpr EvidenceSet(std::initializer_list<Evidence> members) {
+        for (const Evidence evidence : members) insert(evidence);
+    }
+    constexpr void insert(Evidence evidence) {
+        bits_ |= std::uint32_t{1} << static_cast<std::uint32_t>(evidence);
+    }
+    constexpr bool contains(Evidence evidence) const {
+        return !(*this & EvidenceSet{evidence}).is_empty();
+    }
+    constexpr bool is_empty() const { return bits_ == 0; }
+
+    friend constexpr EvidenceSet operator&(EvidenceSet a, EvidenceSet b) {
+        a.bits_ &= b.bits_;
+        return a;
+    }
+    friend constexpr EvidenceSet operator|(EvidenceSet a, EvidenceSet b) {
+        a.bits_ |= b.bits_;
+        return a;
+    }
+    friend constexpr bool operator==(EvidenceSet, EvidenceSet) = default;
+
+  private:
+    std::uint32_t bits_ = 0;
+};
+
+// The evidence that the checkers need to know which entries are committed.
+inline constexpr EvidenceSet committed_log{Evidence::roles, Evidence::log, Evidence::commits};
 
 // Users rely on a property. A rule is how Raft keeps its properties.
 enum class CheckKind : std::uint8_t { property, rule };
@@ -332,5 +368,29 @@ constexpr bool is_early_warning(std::string_view name) {
 
 // Returns all names, in the order of the table.
 std::span<const std::string_view> check_names();
+
+// The checks that must be skipped if evidence is missing.
+
+// Returns the evidence without which `check` can't be done, if `missing` is missing. The result is
+// empty if the check can still be done.
+EvidenceSet lacked_by(Check check, EvidenceSet missing);
+
+// A check that was not done, and why.
+struct SkippedCheck {
+    Check check{};
+    EvidenceSet missing;
+
+    friend bool operator==(const SkippedCheck&, const SkippedCheck&) = default;
+};
+
+// Returns the checks that can't be done if `missing` is missing, in the order of Check.
+std::vector<SkippedCheck> checks_skipped_without(EvidenceSet missing);
+
+// Returns the reason, such as "sent votes are unknown".
+std::string reason_for(const SkippedCheck& skipped);
+
+// Returns "checked: 28 of 29; not checked: counts_votes_sent (counted votes are unknown)".
+// REQUIRES: `skipped` isn't empty.
+std::string describe(const std::vector<SkippedCheck>& skipped);
 
 }  // namespace whitewater::raft

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "raft/interface/observation.hpp"
+#include "raft/interface/types.hpp"
 #include "raft/invariants/safety/durable_state.hpp"
 #include "raft/invariants/safety/term_runs.hpp"
-#include "raft/interface/types.hpp"
 
 namespace whitewater::raft {
 

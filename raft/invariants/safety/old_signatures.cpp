@@ -236,11 +236,41 @@ constexpr Row others[] = {
     {"hang.*", "hang{}"},
 };
 
-// The old paths of moved source files. Earlier releases identified a failed CHECK by its file's
-// path.
+// The old paths of the sources that have a CHECK, by which earlier releases identified its failure.
+// The first row that matches counts. A row for a folder keeps the name of the file.
 constexpr Row paths[] = {
-    {"kv/cluster/observers/membership.cpp", "kv/membership.cpp"},
-    {"kv/cluster/observers/offline.cpp", "kv/offline.cpp"},
+    {"kv/store/transaction_execution.cpp", "kv/transactions/execution.cpp"},
+    {"raft/guest/own_files/own_store.cpp", "raft/guest/files/own_store.cpp"},
+    {"raft/guest/own_state/own_state.cpp", "raft/guest/state/own_state.cpp"},
+    {"raft/invariants/audit/audited_server.cpp", "raft/audit/audited_server.cpp"},
+    {"raft/server/server.cpp", "raft/server.cpp"},
+    {"scenarios/adapters/transport/pipes.cpp", "scenarios/programs/transport/pipes.cpp"},
+    {"scenarios/explain/claims/statement.cpp", "kv/explanation/claims/statement.cpp"},
+    {"scenarios/explain/events/event_formatter.cpp", "scenarios/failure/event_formatter.cpp"},
+    {"scenarios/harm/futures.cpp", "scenarios/failure/harm/futures.cpp"},
+    {"scenarios/language/parse/fault.cpp", "scenarios/language/parse/machine_fault.cpp"},
+    {"scenarios/language/print/printer.cpp", "scenarios/language/print/setup.cpp"},
+    {"scenarios/run/real_files/real_folder.cpp", "scenarios/runner/folder/real_folder.cpp"},
+    {"scenarios/swarm/opponent_script.cpp", "scenarios/search/swarm/opponent/script.cpp"},
+    {"sim/disk/file_system/power_loss.cpp", "sim/disk/files/power_loss.cpp"},
+    {"sim/faults/kinds.cpp", "sim/base/fault.cpp"},
+    {"sim/trace/deflate/deflate.cpp", "sim/trace/deflate.cpp"},
+    {"sim/trace/files/chunk.cpp", "sim/trace/chunk_encoder.cpp"},
+    {"tools/whitewater/adapters/deferred_object.cpp",
+     "tools/whitewater/adapters/guest/deferred_object.cpp"},
+    {"tools/whitewater/pages/replay_page.cpp", "tools/whitewater/report/replay_page.cpp"},
+    {"tools/whitewater/traces/show.cpp", "tools/whitewater/recordings/traces/show/show.cpp"},
+    {"kv/cluster/observers/*", "kv/"},
+    {"kv/linearizability/history/*", "kv/linearizability/"},
+    {"kv/store/*", "kv/"},
+    {"raft/core/*", "raft/"},
+    {"raft/guest/bookkeeping/*", "raft/guest/"},
+    {"raft/guest/harness/*", "raft/guest/"},
+    {"raft/invariants/safety/*", "raft/safety/"},
+    {"scenarios/swarm/*", "scenarios/search/swarm/"},
+    {"sim/trace/files/*", "sim/trace/"},
+    {"sim/world/*", "sim/"},
+    {"tools/whitewater/campaign/runs/*", "tools/whitewater/campaign/workers/"},
 };
 
 // The words of earlier releases for the call in which a process died (Activity::call). A call
@@ -291,6 +321,7 @@ std::vector<std::pair<std::string, std::string>> described_ids() {
 
 std::string old_path(const std::string& file) {
     const std::string_view moved = text_for(file, paths);
+    if (moved.ends_with('/')) return std::string(moved) + file.substr(file.rfind('/') + 1);
     return moved.empty() ? file : std::string(moved);
 }
 

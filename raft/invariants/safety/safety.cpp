@@ -1,10 +1,11 @@
 // The public interface of the checkers: validates arguments and passes them on.
 #include "raft/invariants/safety/safety.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/causes.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {
@@ -136,6 +137,40 @@ CheckSet SafetyChecker::checked(std::uint64_t answers) const {
             !findings().is_skipped(check) && (is_of_clients ? answers : comparisons(check)) > 0;
     }
     return checks;
+}
+
+// Says whether a set of servers is a quorum, or overlaps every quorum that can elect a leader.
+
+QuorumSize size_for(NodeSet voters, const QuorumSizes& sizes) {
+    for (const QuorumSize& declared : sizes)
+        if (declared.voters == voters.size()) return declared;
+    return {voters.size(), voters.size() / 2 + 1, voters.size() / 2 + 1};
+}
+
+void Quorums::declare(QuorumSizes sizes) {
+    declared_ = std::move(sizes);
+}
+
+bool Quorums::is_declared_enough(NodeSet holders, const Configuration& members) const {
+    const auto is_enough_of = [&](NodeSet set) {
+        return (holders & set).size() >= size_for(set, declared_).to_commit;
+    };
+    return is_enough_of(members.new_voters()) &&
+           (!members.is_joint() || is_enough_of(members.old_voters()));
+}
+
+bool Quorums::can_elect(NodeSet votes, const Configuration& members) const {
+    const auto is_enough_of = [&](NodeSet set) {
+        const std::uint32_t count = (votes & set).size();
+        return count * 2 > set.size() &&
+               count >= std::min(size_for(set, declared_).to_elect, set.size());
+    };
+    return is_enough_of(members.new_voters()) &&
+           (!members.is_joint() || is_enough_of(members.old_voters()));
+}
+
+bool Quorums::meets_every_election(NodeSet holders, const Configuration& members) const {
+    return !can_elect(members.voters() - holders, members);
 }
 
 }  // namespace whitewater::raft

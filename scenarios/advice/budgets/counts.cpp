@@ -1,6 +1,8 @@
 // Lists all budgets (limits on how often a Raft may waste work), and judges their sums.
 #include "scenarios/advice/budgets/counts.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "scenarios/advice/budgets/duty_table.hpp"
@@ -46,6 +48,22 @@ bool BudgetSum::is_far_over(const Budget& budget) const {
     half.bad_runs /= 2;
     half.total.needless -= (total.needless - worst.cost.needless) / 2;
     return half.bad_runs > tolerated_bad_runs && half.is_over(budget);
+}
+
+// Compares costs with their budgets.
+
+bool is_significant(const Cost& cost) {
+    return cost.all >= 100;
+}
+
+bool exceeds(const Cost& cost, const Budget& budget) {
+    constexpr std::uint64_t bad_luck = 20;
+    return is_significant(cost) && cost.needless > cost.all * budget.percent / 100 + bad_luck;
+}
+
+std::string to_text(const Cost& cost, const Budget& budget) {
+    return fmt::format("{} of {} {}; the budget is {}%", cost.needless, cost.all, budget.what,
+                       budget.percent);
 }
 
 }  // namespace whitewater::scenarios

@@ -5,7 +5,7 @@
 #include <array>
 #include <cstddef>
 
-#include "scenarios/advice/budgets/budgets.hpp"
+#include "scenarios/advice/budgets/counts.hpp"
 
 namespace whitewater::scenarios::duties {
 

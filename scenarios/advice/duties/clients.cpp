@@ -1,5 +1,5 @@
 // Checks how servers treat clients: redirects (§6.2), reads (§6.4), and leases (§6.4.1).
-#include "scenarios/advice/duties/duties.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

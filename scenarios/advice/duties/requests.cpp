@@ -1,5 +1,5 @@
 // Checks how leaders handle requests for transfers (§3.10) and changes of members (§4).
-#include "scenarios/advice/duties/duties.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

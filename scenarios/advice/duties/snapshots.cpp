@@ -1,5 +1,5 @@
 // Checks that servers take snapshots, compact their logs, and transfer snapshots (§5).
-#include "scenarios/advice/duties/duties.hpp"
+#include "scenarios/advice/duties/model.hpp"
 
 namespace whitewater::scenarios::duties {
 

@@ -1,7 +1,10 @@
-// Follows the roles of the servers, and decides when the cluster is healthy.
+// Decides when the cluster is healthy, and which elections, messages, and writes were needless
+// then.
+#include "scenarios/advice/waste/cost_meter.hpp"
+
+#include <algorithm>
 #include <utility>
 
-#include "scenarios/advice/waste/meters.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "sim/trace/fault_events.hpp"
 
@@ -83,6 +86,180 @@ void Situation::note_disturbance(Time now) {
     const bool can_recover = has_good_settings && faults_.empty() && down_.is_empty();
     healthy_from_ =
         can_recover ? std::max(now, delays_end_) + setup.raft.election.max * 3 : Time::never();
+}
+
+// Decides for each election whether it was needless, and for each leader whether it stayed too
+// long.
+
+using kv::TraceKind;
+using raft::Role;
+using sim::Kind;
+using sim::Record;
+
+void Elections::follow(const Record& event) {
+    Server& server = servers_[event.node.value];
+    if (event.kind == Kind::deliver) {
+        on_delivered(event, server);
+    } else if (event.kind == Kind::send && at_[event.node].role == Role::leader) {
+        on_leader_sent(event, server);
+    } else if (event.kind == Kind::send) {
+        if (server.timer.leader == nobody ? is_node(event.peer) : event.peer == server.timer.leader)
+            server.timer.awaits_send = false;
+    } else if (is(event, TraceKind::role_changed)) {
+        on_role_changed(event, server);
+    } else if (is(event, TraceKind::term_changed)) {
+        if (event.cause == server.disruption) ++at_.cost(Waste::disruptions).needless;
+        if (server.timer.began < event.time) server.timer.leader = nobody;
+    } else if (is(event, TraceKind::ignored)) {
+        server.timer = server.timer_before_message;
+    } else if (event.kind == Kind::boot ||
+               (is(event, TraceKind::voted) && event.peer != nobody && event.peer != event.node)) {
+        server.timer = {event.time, nobody};
+    }
+}
+
+// A Raft that counts ticks may be early by one of them.
+bool Elections::is_running(const Timer& timer, Time now) const {
+    return !timer.awaits_send &&
+           now - timer.began < at_.setup.raft.election.min - at_.setup.raft.heartbeat;
+}
+
+void Elections::on_role_changed(const Record& event, Server& server) {
+    const Role before = at_[event.node].role;
+    const auto role = static_cast<Role>(event.label);
+    const bool has_timed_out =
+        role == Role::pre_candidate || (role == Role::candidate && before != Role::pre_candidate);
+    if (has_timed_out && at_[event.node].is_punctual && at_.setup.nodes > 1) {
+        ++at_.cost(Waste::early_elections).all;
+        if (is_running(server.timer, event.time)) ++at_.cost(Waste::early_elections).needless;
+    }
+    if (role == Role::pre_candidate || role == Role::candidate || before == Role::leader)
+        server.timer = {event.time, nobody, before != Role::leader};
+    if (before == Role::leader && at_.is_healthy(event.time))
+        ++at_.cost(Waste::lost_leaders).needless;
+    if (role != Role::leader) return;
+    ++at_.cost(Waste::lost_leaders).all;
+    if (at_.setup.raft.check_quorum) ++at_.cost(Waste::stale_leaders).all;
+    server.is_stale = false;
+}
+
+void Elections::on_delivered(const Record& event, Server& server) {
+    const Situation::Server& state = at_[event.node];
+    server.timer_before_message = server.timer;
+    if (carries(event, raft::MessageKind::append_entries) && event.term >= state.term)
+        server.timer = {event.time, event.peer, true};
+    if (carries(event, raft::MessageKind::timeout_now))  // a leader may also resign by itself
+        server.timer = {event.time - at_.setup.raft.election.min, nobody};
+    if (state.role == Role::leader && !is_client(event.peer)) server.heard[event.peer] = event.time;
+    if (!carries(event, raft::MessageKind::request_vote) || event.term <= state.term) return;
+    // §4.2.3: a server that hears from a leader ignores candidates.
+    const NodeId leader = server.timer.leader;
+    const bool has_leader =
+        state.role == Role::leader ||
+        (leader != nobody && leader != event.peer && is_running(server.timer, event.time));
+    if (!has_leader || !at_.setup.raft.check_quorum || !state.is_punctual) return;
+    ++at_.cost(Waste::disruptions).all;
+    server.disruption = event.seq;
+}
+
+void Elections::on_leader_sent(const Record& event, Server& leader) {
+    if (!at_.setup.raft.check_quorum || leader.is_stale || !at_[event.node].is_punctual) return;
+    const Time long_ago = event.time - at_.setup.raft.election.max * 3;
+    if (at_[event.node].role_began > long_ago) return;
+    const auto in_contact = std::count_if(leader.heard.begin(), leader.heard.end(),
+                                          [&](const auto& peer) { return peer.second > long_ago; });
+    leader.is_stale = in_contact < at_.setup.nodes / 2;
+    if (leader.is_stale) ++at_.cost(Waste::stale_leaders).needless;
+}
+
+// Decides for each message and write whether it was needless, and for each answer whether it was
+// late.
+
+using kv::TraceKind;
+using sim::Kind;
+using sim::Record;
+
+void Replication::follow(const Record& event) {
+    if (event.time != now_) advance_to(event.time);
+    if (event.kind == Kind::send) return is_client(event.peer) ? on_answer(event) : on_sent(event);
+    if (event.kind == Kind::deliver && is_client(event.peer)) return on_request(event);
+    if (!is(event, TraceKind::proposed)) return follow_disk(event);
+    for (Request& request : requests_)
+        if (request.op == event.op)
+            request = {event.op, now_ + at_.longest_round, Waste::slow_writes};
+}
+
+// A request is slow as soon as it is overdue, even if it never gets an answer.
+void Replication::advance_to(Time now) {
+    if (at_.is_healthy(now_))
+        healthy_time_ = healthy_time_ + (now - now_);
+    else
+        requests_.clear();
+    now_ = now;
+    std::erase_if(requests_, [this](const Request& request) {
+        if (request.due >= now_) return false;
+        ++at_.cost(request.if_slow).all;
+        ++at_.cost(request.if_slow).needless;
+        return true;
+    });
+}
+
+void Replication::follow_disk(const Record& event) {
+    if (is(event, TraceKind::term_changed) || is(event, TraceKind::voted) ||
+        is(event, TraceKind::appended) || is(event, TraceKind::truncated) ||
+        is(event, TraceKind::snapshot_taken) || is(event, TraceKind::snapshot_loaded))
+        unsaved_.insert(event.node);
+    const bool is_write = is(event, TraceKind::persisting);
+    if (!is_write && event.kind != Kind::sync_begun) return;
+    Cost& writes = at_.cost(Waste::disk_writes);
+    ++writes.all;
+    const bool saves_more = event.label != 0;  // keys, or a shorter log: no other event shows those
+    if (is_write ? !unsaved_.contains(event.node) && !saves_more : event.a == 0) ++writes.needless;
+    if (is_write) unsaved_.erase(event.node);
+}
+
+void Replication::on_request(const Record& event) {
+    const Situation::Server& server = at_[event.node];
+    if (!at_.is_healthy(now_)) return;
+    const bool leads = server.role == raft::Role::leader;
+    if (leads || at_.setup.raft.follower_reads) ++healthy_requests_;
+    if (!leads) return;
+    // A small window makes requests wait on purpose, and a new leader first repairs the logs.
+    const bool is_ready = at_.setup.raft.inflight >= 4 * std::uint64_t{at_.setup.clients} &&
+                          at_.setup.raft.inflight_bytes >= RaftSettings().inflight_bytes &&
+                          now_ - server.role_began >= at_.setup.raft.election.max;
+    // Until it is proposed, it counts as a read. That may have to wait for the round before its
+    // own.
+    if (is_ready) requests_.push_back({event.op, now_ + at_.longest_round * 2});
+}
+
+void Replication::on_answer(const Record& event) {
+    std::erase_if(requests_, [&](const Request& request) {
+        if (request.op == event.op) ++at_.cost(request.if_slow).all;
+        return request.op == event.op;
+    });
+}
+
+void Replication::on_sent(const Record& event) {
+    // Another Raft may give no index for a heartbeat, or no term at all.
+    if (carries(event, raft::MessageKind::append_entries) && event.a != 0 && event.term != 0) {
+        raft::EntryId& last = last_sent_[event.peer.value];
+        if (event.term == last.term.value && event.a < last.index.value) {
+            ++at_.cost(Waste::repeated_entries).all;
+            if (event.a < at_[event.peer].committed / 2)
+                ++at_.cost(Waste::repeated_entries).needless;
+        }
+        last = {{event.term}, {event.a}};
+    }
+    if (!at_.is_healthy(now_)) return;
+    // A request may take a second round, which tells the followers that it is committed.
+    const auto heartbeats =
+        static_cast<std::uint64_t>(healthy_time_.us / at_.setup.raft.heartbeat.us);
+    const std::uint64_t needed =
+        (heartbeats + 2 + 2 * healthy_requests_) * 2 * (at_.setup.nodes - 1);
+    Cost& traffic = at_.cost(Waste::traffic);
+    ++traffic.all;
+    traffic.needless = traffic.all - std::min(traffic.all, needed);
 }
 
 }  // namespace whitewater::scenarios::meters

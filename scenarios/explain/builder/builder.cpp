@@ -5,7 +5,6 @@
 #include <set>
 
 #include "kv/cluster/observers/trace_words.hpp"
-#include "scenarios/explain/builder/parts.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {

@@ -1,17 +1,51 @@
 // Finds out how a violation came about, and collects the steps of its explanation.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <utility>
 #include <vector>
 
-#include "scenarios/explain/builder/steps.hpp"
-#include "scenarios/explain/builder/trace_index.hpp"
-#include "scenarios/explain/claims/claim.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
+#include "scenarios/explain/claims/claim.hpp"
 
 namespace whitewater::kv {
+
+// The steps of an explanation while it is being built.
+
+// Returns the event that the step is about.
+sim::Seq seq_of(const Step& step);
+
+// Returns the steps without the claims that an earlier claim about the same event has made. All
+// steps about the event of a violation become one.
+std::vector<Step> without_repetition(std::vector<Step> steps);
+
+class Steps {
+  public:
+    bool is_empty() const { return steps_.empty(); }
+    const std::vector<Step>& all() const { return steps_; }
+
+    // Adds a step. If there is a step that starts with the same kind of claim about the same event,
+    // adds to it what it doesn't say yet. REQUIRES: `claims` is not empty.
+    void add(Step::Importance importance, std::vector<Claim> claims);
+
+    // Keeps steps from being merged if one of these events, in increasing order, is between them.
+    void separate_at(std::vector<sim::Seq> events) { borders_ = std::move(events); }
+
+    // Returns the steps in the order of time. Steps that belong together are merged: crashes at one
+    // instant, restarts at one instant, or an event and what it meant for an operation.
+    std::vector<Step> in_order() const;
+    // Returns at most `max` of the steps of in_order(). Drops the least important ones first, and
+    // of those the latest first.
+    std::vector<Step> most_important(std::size_t max) const;
+
+  private:
+    std::vector<Step> steps_;
+    std::vector<sim::Seq> borders_;
+};
 
 // The violations that the checkers found in a run.
 struct DetectedViolations {
@@ -92,7 +126,7 @@ class ExplanationBuilder {
     sim::Seq lost_at(NodeId server, raft::EntryId entry, sim::Seq after);
     std::vector<std::pair<sim::Seq, raft::EntryId>> commits_before(sim::Seq seen);
 
-    // retries.cpp: operations that were executed more than once
+    // operations.cpp: operations that were executed more than once
     std::vector<const Call*> related_calls(const linearizability::Violation& violation) const;
     void add_repeated_executions(const linearizability::Violation& violation);
     std::optional<RepeatedExecutionClaim> repeated_execution(const Call& call,
@@ -104,7 +138,7 @@ class ExplanationBuilder {
     sim::Seq request_of(sim::Seq proposed) const;
     void add_first_execution(sim::Seq applied);
 
-    // answers.cpp: answers that cannot be linearized
+    // operations.cpp: answers that cannot be linearized
     void add_contradiction(const linearizability::Violation& violation);
     void add_real_time_order(const linearizability::Violation& violation,
                              std::vector<Claim>& claims);
@@ -112,7 +146,7 @@ class ExplanationBuilder {
     void add_read(sim::Seq served);
     void add_active_partition(sim::Seq seq);
 
-    // fates.cpp: what became of operations
+    // operations.cpp: what became of operations
     void add_unknown_outcomes();
     void add_expiry(const Call& call);
     void add_stranded_write(const FateClaim& fate);
@@ -139,5 +173,88 @@ class ExplanationBuilder {
     // The scenario failed only because its load was still running, so there is nothing else to say.
     bool is_explained_by_load_ = false;
 };
+
+// Declares the functions that the sources of the explanation builder share.
+
+using raft::EntryId;
+using raft::Index;
+using raft::MessageKind;
+using raft::Term;
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+
+// Returns a condition for TraceIndex::next() and previous(): the event has one of these kinds.
+template <class... Kinds>
+auto of_kind(Kinds... kinds) {
+    return [=](const Record& event) { return ((event.kind == static_cast<Kind>(kinds)) || ...); };
+}
+
+// Returns true if the client's operation succeeded. REQUIRES: the event is a result.
+inline bool is_success(const Record& result) {
+    const auto word = static_cast<ResultWord>(result.label);
+    return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
+}
+
+// Returns the first violation that isn't merely advice (a harmless deviation); null if there is
+// none.
+const raft::Violation* first_serious_violation(const raft::Findings& findings);
+
+// circumstances.cpp: what a server knew when it acted
+
+// Returns the last step of the scenario up to the event; 0 if there is none.
+Seq step_before(const TraceIndex& trace, Seq seq);
+// Returns the end of the server's log after the event.
+EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq);
+
+// Returns claims (checkable facts) about the input to which a server responded with the event
+// `action`, and about its state. Returns none if the event is not the action of a running server.
+std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action);
+
+// Returns claims (checkable facts) about the message from another server that caused the action;
+// none if there was no such message.
+std::vector<Claim> trigger_of(TraceIndex& trace, Seq action);
+
+// Returns the state of the server of `action` after the event `moment`.
+KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq moment);
+
+// Returns the contents of the message that the event `sent` sends, as a checkable fact about the
+// event `seq`.
+MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use);
+
+// Returns the successful AppendEntries replies that a leader had received before its event `seq`.
+// Returns nullopt if the server is no leader, has no peers, or if its Raft doesn't say which
+// replies succeed.
+std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim::Topic topic);
+
+// Returns the votes that other servers gave the leader of this election.
+std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election);
+// Sets the fields of `vote` that say when the voter had last heard from another leader.
+void add_last_contact(const TraceIndex& trace, VoteClaim& vote);
+
+// story.cpp: the events that connect the steps of a scenario with its failure
+
+// Returns a checkable fact for an explanation: who won this election, and with which votes.
+ElectedClaim election_claim(const TraceIndex& trace, Seq election, Seq first_violation);
+
+// Adds to the explanation `steps` what the scenario's steps did up to the event `horizon`, and the
+// last elections, crashes, restarts, and changes of members. Adds no event that `steps` has.
+void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps);
+
+// story.cpp: weaves the steps of the scenario into an explanation
+
+// Returns the events of the scenario's steps up to the event `horizon`.
+std::vector<Seq> scenario_steps(const TraceIndex& trace, Seq horizon);
+
+// Returns the explanation with each step that the scenario took up to its failure, and with what
+// that step did. A scenario with more than 60 such steps hasn't been shrunk, so it is left out.
+std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation,
+                                Seq first_violation);
+
+// waits.cpp: in a cluster without progress, what each server keeps trying, and who refuses it
+
+// Adds a step to the explanation for each running server that waits for something at the end of the
+// trace, and one for the first client that does.
+void add_waits(TraceIndex& trace, Steps& steps);
 
 }  // namespace whitewater::kv

@@ -3,7 +3,6 @@
 #include <map>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/builder/parts.hpp"
 
 namespace whitewater::kv {
 

@@ -3,7 +3,6 @@
 #include <optional>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/builder/parts.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {

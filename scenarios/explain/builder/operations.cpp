@@ -1,8 +1,8 @@
-// Answers that cannot be linearized.
+// Explains wrong answers, and the fates and retries of the operations behind them.
 #include <algorithm>
 
+#include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/builder/parts.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
@@ -150,6 +150,279 @@ void ExplanationBuilder::add_active_partition(Seq seq) {
                                sim::row_of(each).label == "partition" &&
                                std::find(ended.begin(), ended.end(), each.a) == ended.end();
         if (is_active) return add_event(detail, at);
+    }
+}
+
+// The fates of operations: whether they took effect, and why not.
+
+// Adds writes whose clients never learned the outcome. If nothing failed, they are all there is to
+// explain, so more of them are added.
+void ExplanationBuilder::add_unknown_outcomes() {
+    const bool failed = !steps_.is_empty();
+    const std::size_t max_writes = failed ? 2 : 5;
+    std::size_t added = 0;
+    for (const Call& call : trace_.calls()) {
+        if (added >= max_writes) break;
+        const auto word = call.result == 0
+                              ? ResultWord::timeout
+                              : static_cast<ResultWord>(trace_.event(call.result).label);
+        const bool is_known = word != ResultWord::timeout && word != ResultWord::refused;
+        const auto kind = static_cast<OperationKind>(trace_.event(call.invoke).label);
+        if (is_known || kind == OperationKind::get) continue;
+        // As expected, a refused request had no effect.
+        if (word == ResultWord::refused && call.proposals.empty()) continue;
+        if (failed && !is_related(call)) continue;
+        const FateClaim fate = fate_of(call);
+        add_event(detail, call.result);
+        steps_.add(detail, {fate});
+        add_expiry(call);
+        ++added;
+        if (!failed && fate.fate != FateClaim::Fate::took_effect && fate.proposed != 0)
+            add_stranded_write(fate);
+    }
+}
+
+// Adds the event with which a leader skipped the operation because its session had expired.
+void ExplanationBuilder::add_expiry(const Call& call) {
+    for (const Seq proposed : call.proposals) {
+        const Record& proposal = trace_.event(proposed);
+        const Seq skipped = trace_.next(proposal.node, proposed, [&](const Record& each) {
+            return trace_.is(each.seq, TraceKind::applied) &&
+                   entry_of(each) == entry_of(proposal) &&
+                   static_cast<Effect>(each.label) == Effect::expired;
+        });
+        if (skipped != 0) return add_event(detail, skipped);
+    }
+}
+
+// Explains why no server executed an entry: a partition, the next leader, and when the old leader
+// stepped down.
+void ExplanationBuilder::add_stranded_write(const FateClaim& fate) {
+    add_event(detail, fate.proposed);
+    add_active_partition(fate.proposed);
+    const Record& proposed = trace_.event(fate.proposed);
+    const std::vector<Seq>& elections = trace_.elections();
+    const auto rival = std::find_if(elections.begin(), elections.end(), [&](Seq seq) {
+        return seq > fate.proposed && trace_.event(seq).term > proposed.term;
+    });
+    if (rival != elections.end() && *rival < fate.seq) add_election(*rival, detail);
+    const Seq stepped_down = trace_.next(proposed.node, fate.proposed, [](const Record& each) {
+        return has_kind(each, TraceKind::role_changed) &&
+               each.label == static_cast<std::uint8_t>(raft::Role::follower);
+    });
+    add_event(detail, stepped_down);
+    add_lost_copies(fate.entry, fate.proposed);
+}
+
+// Returns true if the operation may have to do with the failure. If a client got a wrong answer, it
+// must be about the same key.
+bool ExplanationBuilder::is_related(const Call& call) const {
+    const raft::Violation* violation = detected_.findings.verdict();
+    if (violation != nullptr && call.invoke > violation->event) return false;
+    // A server that has crashed or waits says more than an operation that timed out.
+    const std::string verdict = trace_.finding() == nullptr ? "" : trace_.finding()->verdict;
+    const bool is_stalled = verdict == "liveness" || verdict == "safety";
+    // A client's write can't explain a violation between servers that no client noticed.
+    if (detected_.contradiction() == nullptr)
+        return violation == nullptr && !is_vacuous() && !is_stalled;
+    const auto request = parse_request(trace_.text(call.invoke));
+    return request.has_value() && request->key == detected_.contradiction()->key;
+}
+
+bool ExplanationBuilder::is_vacuous() const {
+    return trace_.finding() != nullptr && trace_.finding()->verdict == "vacuous";
+}
+
+// A retried operation may have several entries. The one that was executed first counts or, if there
+// is none, the first one that a leader appended.
+FateClaim ExplanationBuilder::fate_of(const Call& call) {
+    FateClaim fate;
+    fate.op = call.op;
+    fate.client = call.client;
+    fate.request = trace_.request(call.op);
+    fate.invoke = call.invoke;
+    for (const Seq proposed : call.proposals) {
+        const EntryId entry = entry_of(trace_.event(proposed));
+        const Seq effect = trace_.executed(entry);
+        const bool is_preferred =
+            fate.proposed == 0 || (effect != 0 && (fate.seq == 0 || effect < fate.seq));
+        if (!is_preferred) continue;
+        fate.proposed = proposed;
+        fate.seq = effect;
+        fate.entry = entry;
+    }
+    if (fate.seq != 0) {
+        fate.server = trace_.event(fate.seq).node;
+        return fate;
+    }
+    const Seq lost = last_copy_lost_at(call);
+    fate.fate = lost == 0 ? FateClaim::Fate::pending : FateClaim::Fate::lost;
+    fate.seq = lost == 0 ? trace_.last() : lost;
+    return fate;
+}
+
+// Returns the event that removed the operation's last entry from the last log; 0 if a log still
+// contains one, or if none ever did.
+Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
+    const auto is_held = [&](NodeId server, Seq seq) {
+        return std::any_of(call.proposals.begin(), call.proposals.end(), [&](Seq proposed) {
+            return trace_.has_entry(server, entry_of(trace_.event(proposed)), seq);
+        });
+    };
+    if (call.proposals.empty()) return 0;
+    const auto may_lose = of_kind(Kind::crash, TraceKind::recovered, TraceKind::snapshot_loaded,
+                                  TraceKind::truncated, TraceKind::appended);
+    Seq lost = 0;
+    for (Seq seq = call.proposals.front(); seq <= trace_.last(); ++seq) {
+        const Record& each = trace_.event(seq);
+        if (may_lose(each) && is_held(each.node, seq - 1) && !is_held(each.node, seq)) lost = seq;
+    }
+    for (const NodeId server : trace_.servers())
+        if (is_held(server, trace_.last())) return 0;
+    return lost;
+}
+
+// Operations that were executed more than once, because a retry was not recognized.
+
+// Adds each entry of the operation that was executed, when a leader appended it, and why the client
+// had sent its request again.
+void ExplanationBuilder::add_all_executions(Seq again) {
+    const Call* call = trace_.call(trace_.operation_in(entry_of(trace_.event(again))));
+    if (call == nullptr) return;
+    Seq before = 0;
+    for (const Seq proposed : call->proposals) {
+        const Seq executed = trace_.executed(entry_of(trace_.event(proposed)));
+        if (executed == 0 || executed > again) continue;
+        add_event(detail, proposed);
+        add_event(essential, executed);
+        if (before != 0) add_retry(*call, before, proposed);
+        before = proposed;
+    }
+    // Otherwise, the wrong answer is explained by this, too.
+    if (detected_.contradiction() != nullptr) return;
+    if (const auto claim = repeated_execution(*call, again + 1)) steps_.add(essential, {*claim});
+}
+
+// Returns the event with which the client sent the request that the leader appended; 0 if the cause
+// of the proposal is something else.
+Seq ExplanationBuilder::request_of(Seq proposed) const {
+    const Seq cause = trace_.event(proposed).cause;
+    if (cause == 0 || trace_.event(cause).kind != Kind::deliver) return 0;
+    return trace_.event(cause).msg;
+}
+
+// Adds why the client sent the request of the second proposal although a leader had already
+// appended the first one.
+void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
+    RetryClaim claim;
+    claim.first = request_of(first);
+    claim.seq = request_of(again);
+    if (claim.first == 0 || claim.first >= claim.seq) return;
+    claim.client = call.client;
+    claim.server = trace_.event(claim.first).peer;
+    claim.next = trace_.event(claim.seq).peer;
+    claim.request = trace_.request(call.op);
+    claim.waited = trace_.event(claim.seq).time - trace_.event(claim.first).time;
+    for (Seq seq = claim.first; seq < claim.seq; ++seq) {
+        const Record& each = trace_.event(seq);
+        if (each.op != call.op) continue;
+        const bool is_answered =
+            each.kind == Kind::deliver && each.node == call.client && each.peer == claim.server;
+        if (is_answered) return;
+        const bool is_lost =
+            each.kind == Kind::drop && each.node == claim.server && each.peer == call.client;
+        if (is_lost && claim.lost == 0) claim.lost = seq;
+    }
+    steps_.add(essential, {claim});
+}
+
+// Adds the event with which the same server had applied another entry of the same operation.
+void ExplanationBuilder::add_first_execution(Seq applied) {
+    const Record& again = trace_.event(applied);
+    const Call* call = trace_.call(trace_.operation_in(entry_of(again)));
+    if (call == nullptr) return;
+    for (const Seq proposed : call->proposals) {
+        const EntryId entry = entry_of(trace_.event(proposed));
+        const Seq before = trace_.next(again.node, 0, [&](const Record& each) {
+            return each.kind == again.kind && entry_of(each) == entry;
+        });
+        if (before != 0 && before < applied) return add_event(detail, before);
+    }
+}
+
+// Returns the contradicting operations, and the writes whose values they read or may have read.
+std::vector<const Call*> ExplanationBuilder::related_calls(
+    const linearizability::Violation& violation) const {
+    std::vector<const Call*> calls;
+    const auto note = [&](const Call* call) {
+        const bool is_new = std::find(calls.begin(), calls.end(), call) == calls.end();
+        if (call != nullptr && is_new) calls.push_back(call);
+    };
+    for (const OperationId op : violation.core) note(trace_.call(op));
+    for (const linearizability::Edge& edge : violation.edges) {
+        note(trace_.call(edge.from));
+        note(trace_.call(edge.to));
+    }
+    for (const OperationId op : violation.origins) note(trace_.call(op));
+    return calls;
+}
+
+// Adds the related operations that were executed again before the wrong answer.
+void ExplanationBuilder::add_repeated_executions(const linearizability::Violation& violation) {
+    const std::vector<const Call*> calls = related_calls(violation);
+    const Seq answered = trace_.call(violation.core.front())->result;
+    for (const Call* call : calls) {
+        std::optional<RepeatedExecutionClaim> claim = repeated_execution(*call, answered);
+        if (!claim) continue;
+        set_write_between(*claim, calls);
+        steps_.add(essential, {*claim});
+        add_retry(*call, proposed_at(claim->first_entry), proposed_at(claim->entry));
+    }
+}
+
+// Returns the operation's last execution before the event, unless it was the first one.
+std::optional<RepeatedExecutionClaim> ExplanationBuilder::repeated_execution(const Call& call,
+                                                                             Seq before) const {
+    std::vector<std::pair<Seq, EntryId>> executions;
+    for (const Seq proposed : call.proposals) {
+        const EntryId entry = entry_of(trace_.event(proposed));
+        const Seq executed = trace_.executed(entry);
+        if (executed != 0 && executed < before) executions.emplace_back(executed, entry);
+    }
+    std::sort(executions.begin(), executions.end());
+    if (executions.size() < 2) return std::nullopt;
+    const auto& [seq, entry] = executions.back();
+    const auto& [first, first_entry] = executions[executions.size() - 2];
+    if (first_entry.index >= entry.index || first == seq) return std::nullopt;
+    RepeatedExecutionClaim claim;
+    claim.seq = seq;
+    claim.first = first;
+    claim.server = trace_.event(seq).node;
+    claim.client = call.client;
+    claim.request = trace_.request(call.op);
+    claim.entry = entry;
+    claim.first_entry = first_entry;
+    return claim;
+}
+
+// Sets the last write of `calls` that took effect between the two executions.
+void ExplanationBuilder::set_write_between(RepeatedExecutionClaim& claim,
+                                           const std::vector<const Call*>& calls) const {
+    for (const Call* call : calls) {
+        const auto kind = static_cast<OperationKind>(trace_.event(call->invoke).label);
+        if (kind == OperationKind::get) continue;
+        for (const Seq proposed : call->proposals) {
+            const EntryId entry = entry_of(trace_.event(proposed));
+            const Seq executed = trace_.executed(entry);
+            const bool is_between = claim.first_entry.index < entry.index &&
+                                    entry.index < claim.entry.index && claim.first < executed &&
+                                    executed < claim.seq && claim.between < executed;
+            if (!is_between) continue;
+            claim.between = executed;
+            claim.between_client = call->client;
+            claim.between_request = trace_.request(call->op);
+            claim.between_entry = entry;
+        }
     }
 }
 

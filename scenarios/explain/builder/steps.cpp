@@ -1,5 +1,5 @@
 // How steps are merged, sorted and selected.
-#include "scenarios/explain/builder/steps.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 
 #include <algorithm>
 #include <iterator>

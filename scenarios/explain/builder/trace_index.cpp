@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/claims/messages.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 
 namespace whitewater::kv {
 

@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/explain/builder/parts.hpp"
-#include "scenarios/explain/claims/requests.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 
 namespace whitewater::kv {
 

@@ -6,9 +6,9 @@
 #include <span>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/claims/requests.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/claims/sentences.hpp"
-#include "kv/cluster/observers/fetch.hpp"
 
 namespace whitewater::kv {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/explain/claims/messages.hpp"
-#include "kv/cluster/observers/causes.hpp"
+#include "kv/cluster/observers/offline.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 
 namespace whitewater::kv {
 

@@ -16,7 +16,7 @@ std::string restart_sentence(NodeSet nodes, const sim::Record& recovered);
 // Returns the sentence for an event that directly follows the words of the step that caused it.
 std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim);
 
-// circumstance_sentences.cpp
+// server_sentences.cpp: circumstances
 std::string sentence(const ScenarioStepClaim& claim);
 // Returns 'Steps "wait 1s" and "crash n1"'.
 std::string steps_phrase(const std::vector<ScenarioStepClaim>& steps);
@@ -31,7 +31,7 @@ std::string sentence(const MessageClaim& claim);
 std::string sentence(const TrafficClaim& claim);
 std::string sentence(const WaitClaim& claim);
 
-// election_sentences.cpp
+// server_sentences.cpp: elections
 std::string sentence(const ElectedClaim& claim);
 std::string sentence(const RivalElectionsClaim& claim);
 std::string sentence(const DiskClaim& claim);
@@ -40,7 +40,7 @@ std::string sentence(const BeliefClaim& claim);
 std::string sentence(const DeposedClaim& claim);
 std::string sentence(const UnconfirmedLeaderClaim& claim);
 
-// log_sentences.cpp
+// server_sentences.cpp: logs
 std::string sentence(const CopiesClaim& claim);
 std::string sentence(const UnsyncedAckClaim& claim);
 std::string sentence(const TornRecordClaim& claim);
@@ -51,13 +51,13 @@ std::string sentence(const RemainingCopiesClaim& claim);
 std::string sentence(const NoCommitInTermClaim& claim);
 std::string sentence(const OldTermCommitClaim& claim);
 
-// operation_sentences.cpp
+// words.cpp: operations
 std::string sentence(const PrecedesClaim& claim);
 std::string sentence(const FateClaim& claim);
 std::string sentence(const RetryClaim& claim);
 std::string sentence(const RepeatedExecutionClaim& claim);
 
-// failure_sentences.cpp
+// words.cpp: failures
 std::string sentence(const ViolationClaim& claim);
 std::string sentence(const TriggerClaim& claim);
 std::string sentence(const ContradictionClaim& claim);

@@ -7,9 +7,8 @@
 #include <span>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/claims/requests.hpp"
-#include "kv/cluster/observers/fetch.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {

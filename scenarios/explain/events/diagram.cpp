@@ -12,7 +12,7 @@
 
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/words.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

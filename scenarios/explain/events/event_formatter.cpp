@@ -6,16 +6,14 @@
 #include <algorithm>
 #include <optional>
 
-#include "scenarios/explain/file_words.hpp"
-#include "scenarios/explain/own_state_story.hpp"
-#include "kv/cluster/observers/fetch.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/explain/file_words.hpp"
+#include "scenarios/explain/own_state_story.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/json_text.hpp"
 
 namespace whitewater::scenarios {

@@ -9,8 +9,8 @@
 #include "raft/invariants/judge/traits.hpp"
 #include "scenarios/explain/events/event_context.hpp"
 #include "scenarios/explain/events/event_phrases.hpp"
-#include "sim/trace/trace.hpp"
 #include "sim/trace/names.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {
 

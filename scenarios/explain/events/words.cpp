@@ -7,7 +7,6 @@
 #include <cctype>
 #include <string_view>
 
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -41,14 +41,87 @@
 // preceding term at 4.3 s, the explanation would blame n1 for that instead.
 //
 // A rule that relies on a missing event first asks whether the Raft reports such events at all.
-// Each rule returns a Statement with its evidence, which checker/statements.hpp verifies.
+// Each rule returns a Statement with its evidence, which verify/statements.cpp verifies.
 #pragma once
 
+#include <initializer_list>
+#include <map>
 #include <optional>
 
-#include "scenarios/explain/stalls/trace_queries.hpp"
+#include "scenarios/explain/builder/builder.hpp"
+#include "scenarios/explain/claims/statement.hpp"
 
 namespace whitewater::kv::decisions {
+
+// Searches the trace of a failed run for the evidence of a server's wrong decision.
+
+using enum raft::MessageKind;
+using enum EventPattern::Answer;
+using raft::Role;
+
+// These return a pattern for the messages of one kind that a server sends or receives, or for its
+// other events of one kind.
+EventPattern sends(NodeId server, MessageKind kind);
+EventPattern gets(NodeId server, MessageKind kind);
+EventPattern does(NodeId server, TraceKind kind);
+
+// Queries on the trace of a failed run, which also build the evidence for a Statement.
+class TraceQueries {
+  public:
+    // REQUIRES: all arguments outlive this object.
+    TraceQueries(const sim::Trace& trace, TraceIndex& index, const raft::Findings& findings);
+
+    const sim::Trace& trace() const { return trace_; }
+    TraceIndex& index() const { return index_; }
+    const Record& operator[](Seq seq) const { return index_.event(seq); }
+    // Returns the last event to examine. If the cluster failed to recover, that is the last one up
+    // to the deadline, because later writes may get the cluster going again.
+    Seq end() const { return end_; }
+    // Returns true if the Raft reports these kinds of events. If it doesn't report votes, a trace
+    // without one doesn't prove that nobody voted.
+    bool sees(raft::EvidenceSet evidence) const { return findings_.has(evidence); }
+
+    // These return the first matching event after `after`, or the last one up to `until`; 0 if
+    // there is none.
+    Seq first(const EventPattern& pattern, Seq after) const;
+    Seq last(const EventPattern& pattern, Seq until) const;
+    Seq last(const EventPattern& pattern) const { return last(pattern, end()); }
+    // Returns the server's last event up to `until`.
+    Seq last_of(NodeId server, Seq until) const;
+    // Returns the first matching arrival after `after` with which the receiver has heard from a
+    // majority, counting itself; 0 if there is none. Returns `after` if the receiver alone is a
+    // majority. REQUIRES: `after` is an event of the receiver.
+    Seq first_majority(const EventPattern& arrivals, Seq after) const;
+    // Returns the arrival, timer, or start that led to the server's event, even if a disk write
+    // lies between them; 0 if there is none.
+    Seq triggering_input(Seq seq) const;
+    // Returns a field of the event's message, such as its commit index; 0 if there is none.
+    std::uint64_t detail(Seq seq, TraceDetail key) const;
+
+    // These return evidence for a Statement: an event, a server's state, that no event matches,
+    // that a majority answered, and a count. never() and majority() don't verify their claims;
+    // is_confirmed() does that later.
+    CitedFact cite(Seq seq) const;
+    CitedFact state(NodeId server, Seq moment) const;
+    CitedFact never(const EventPattern& pattern, Seq after) const;
+    CitedFact majority(const EventPattern& arrivals, Seq after, Seq until) const;
+    EventCount count(const EventPattern& pattern, Seq after, Seq until) const;
+    EventCount count(const EventPattern& pattern, Seq after) const {
+        return count(pattern, after, end());
+    }
+
+    // Returns the beginning of a statement: "n2, a follower in term 1, received ... from n1."
+    Statement on_arrival(Seq arrival) const;
+    // Returns a sentence such as "n2's timer had fired at 1s. " for triggering_input(seq), or an
+    // empty statement.
+    Statement trigger_sentence(Seq seq) const;
+
+  private:
+    const sim::Trace& trace_;
+    TraceIndex& index_;
+    const raft::Findings& findings_;
+    Seq end_;
+};
 
 // A statement about a server's wrong decision; nullopt if no server can be blamed.
 using WrongDecision = std::optional<Statement>;
@@ -93,5 +166,51 @@ Statement& end_with_fault(const TraceQueries& run, const Journey& message, State
 // that. Returns nullopt unless the message was late, overtaken, duplicated, or from an earlier
 // term. For a repeated operation, that message is the request which put it into the log again.
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action);
+
+// Describes a cluster that makes no progress, and finds what a server has failed to do.
+
+// The end of a run in which the cluster makes no progress, from the last fault on. A server is
+// blamed if it should have acted by `middle`, and still hasn't at the end. The statement then names
+// the first input on which it should have acted.
+struct StalledCluster {
+    // How often a message must go unanswered before we blame its receiver. A single one may have
+    // been overtaken, or have met a full queue.
+    static constexpr std::uint64_t repetitions = 3;
+
+    // Returns true if matching events keep happening in the second half of the stall.
+    bool repeats(const EventPattern& pattern) const;
+    // Returns true if no event in the second half of the stall matches.
+    bool lacks(const EventPattern& pattern) const;
+    // Returns the last matching event, or the last start of the pattern's server if that is later.
+    Seq since(const EventPattern& pattern) const;
+    // Returns the configuration that the server uses at the end of the run.
+    raft::Configuration members_of(NodeId server) const;
+    // Records a wrong decision in `found`, unless that holds an earlier one, which may be its
+    // cause.
+    void blame(const Statement& decision);
+
+    const TraceQueries& run;
+    Seq last_disturbance = 0;  // the last fault, repair, or step
+    Seq middle = 0;            // the event halfway in time from `last_disturbance` to the end
+    NodeSet running{};         // the servers that are up at `middle` and at the end
+    std::map<NodeId, ServerView> middle_states{};  // each server's state at `middle`
+    std::map<NodeId, ServerView> final_states{};   // each server's state at the end
+    WrongDecision found{};
+};
+
+// Blames the receiver of these requests if it has stopped sending these replies.
+void find_missing_reply(StalledCluster& stall, const EventPattern& requests,
+                        const EventPattern& replies);
+
+// Blames a server that keeps the cluster from electing or keeping a leader.
+// REQUIRES: no server leads in the second half of the stall.
+void examine_elections(StalledCluster& stall);
+
+// Blames a server that keeps entries from being replicated, committed, or applied.
+// REQUIRES: the winner of `election` leads throughout the second half of the stall.
+void examine_replication(StalledCluster& stall, const Record& election);
+// Blames a server that never serves a client or the administrator.
+// REQUIRES: the winner of `election` leads throughout the second half of the stall.
+void examine_requests(StalledCluster& stall, const Record& election);
 
 }  // namespace whitewater::kv::decisions

@@ -1,8 +1,9 @@
 // Decides whether a server is to blame for a cluster that makes no progress.
-#include "scenarios/explain/stalls/stall.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 #include <algorithm>
 #include <set>
+
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {

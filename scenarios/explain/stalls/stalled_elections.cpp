@@ -2,8 +2,8 @@
 // heartbeats.
 #include <algorithm>
 
-#include "scenarios/explain/stalls/stall.hpp"
-#include "scenarios/explain/claims/requests.hpp"
+#include "scenarios/explain/claims/messages.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

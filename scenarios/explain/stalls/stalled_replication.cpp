@@ -1,8 +1,8 @@
 // Finds the step at which replication gets stuck: sending, acknowledging, committing, or applying.
 #include <algorithm>
 
-#include "scenarios/explain/stalls/stall.hpp"
-#include "kv/cluster/observers/fetch.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

@@ -156,7 +156,7 @@ WrongDecision failed_call(const TraceQueries& run, const Record& event,
 bool had_bad_disk(const TraceQueries& run, NodeId server) {
     const EventPattern faults{Kind::fault_on};
     for (Seq seq = run.first(faults, 0); seq != 0; seq = run.first(faults, seq))
-        if (run.index().begins<Wipe, DiskRestore, DiskRots, DiskFails, DiskFull>(seq) &&
+        if (run.index().begins<Wipe, DiskRestore, DiskRots, DiskLoses, DiskFails, DiskFull>(seq) &&
             run.index().details(seq).nodes(sim::DetailKey::nodes).contains(server))
             return true;
     return false;

@@ -1,5 +1,5 @@
 // Finds and counts the events that match a pattern, by scanning the trace.
-#include "scenarios/explain/stalls/trace_queries.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
 

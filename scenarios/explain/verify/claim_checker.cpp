@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/claims/words.hpp"
-#include "kv/linearizability/checker.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "kv/linearizability/checker.hpp"
+#include "scenarios/explain/claims/words.hpp"
 
 namespace whitewater::kv {
 

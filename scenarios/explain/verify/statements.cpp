@@ -1,10 +1,8 @@
 // Verifies the evidence for a sentence that blames a server. It recounts events itself, and asks
 // the ClaimChecker about single events and states.
-#include "scenarios/explain/verify/statements.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 
 #include <algorithm>
-
-#include "scenarios/explain/verify/claim_checker.hpp"
 
 namespace whitewater::kv {
 

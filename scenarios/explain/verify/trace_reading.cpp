@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "scenarios/explain/claims/related_violations.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/claims/related_violations.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 
 namespace whitewater::kv {
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/language/hints/phrase.hpp"
+#include "scenarios/language/hints/pattern.hpp"
 #include "scenarios/language/parse/scope.hpp"
 
 namespace whitewater::scenarios {
@@ -19,5 +19,14 @@ bool belongs_to_setup(const std::string& line);
 // may be remarks, which start with '#', and some may belong to the setup although `phrase` doesn't.
 std::vector<std::string> correction_of(const LineWords& phrase, FileSection section,
                                        const Scope& scope);
+
+// Guesses what a single word should have been.
+
+// Returns our ways to write the same thing, such as "wait" for "sleep", "n1" for "node1", and
+// "10ms..50ms" for "10-50ms".
+std::vector<std::string> synonyms_of(const std::string& word);
+
+// Returns the keywords and names of which `word` may be a typo, the closest first.
+std::vector<std::string> near_spellings_of(const std::string& word, const Scope& scope);
 
 }  // namespace whitewater::scenarios

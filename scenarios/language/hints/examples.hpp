@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/language/hints/phrase.hpp"
+#include "scenarios/language/hints/pattern.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // The lines that people guess to break the network, a machine, a disk, or a clock.
-#include "scenarios/language/hints/idioms.hpp"
+#include "scenarios/language/hints/pattern.hpp"
 
 namespace whitewater::scenarios {
 

@@ -2,14 +2,31 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "scenarios/language/hints/phrase.hpp"
 #include "scenarios/language/parse/scope.hpp"
 
 namespace whitewater::scenarios {
+
+// The words of a line that may not be a valid one.
+
+using LineWords = std::vector<std::string>;
+
+// Splits `text` at each separator, and leaves out empty pieces.
+LineWords pieces_of(std::string_view text, char separator);
+
+// Returns the words of a line, without its comment and the punctuation of other languages:
+// "partition {n1, n2} {n3};" gives "partition n1 n2 | n3". Quoted words keep their quotes.
+LineWords phrase_of(std::string_view line);
+
+// Joins the words with spaces.
+std::string line_of(const LineWords& phrase);
+
+// Returns a form in which "AppendEntries", "append-entries", and "append_entries" are equal.
+std::string folded(std::string_view word);
 
 // A way to say something. `guess` must match a whole line, and has these parts:
 //
@@ -52,5 +69,14 @@ class IdiomPattern {
     std::vector<Part> parts_;
     std::string_view meant_;
 };
+
+// The tables of what people write before they know the language. If two idioms give equally close
+// corrections, the earlier one wins.
+
+std::span<const Idiom> setup_idioms();
+std::span<const Idiom> condition_idioms();
+std::span<const Idiom> fault_idioms();
+// Returns the idioms of the remaining steps, and those that apply to any line.
+std::span<const Idiom> step_idioms();
 
 }  // namespace whitewater::scenarios

@@ -5,10 +5,10 @@
 #include <optional>
 #include <set>
 
-#include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -5,13 +5,11 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/language/fault_selectors.hpp"
-#include "scenarios/language/lint/unwritten_values.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/language/parse/lookalikes.hpp"
+#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/print/print.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -1,5 +1,5 @@
 // Collects what the operations write, and compares it with what the conditions name.
-#include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,7 +9,6 @@
 #include <map>
 #include <set>
 
-#include "scenarios/language/parse/other_words.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"

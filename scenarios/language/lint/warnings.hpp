@@ -1,8 +1,10 @@
 // Finds settings and steps that can't work as they are written, or hardly ever do.
 #pragma once
 
+#include <string>
 #include <vector>
 
+#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
@@ -20,5 +22,19 @@ std::vector<Warning> doubtful_settings(const Scenario& scenario);
 std::vector<Warning> doubtful_steps(const Scenario& scenario);
 // Finds the parts of lines that are ignored, or that mean something else than they seem to.
 std::vector<Warning> doubtful_words(const Scenario& scenario);
+
+// Finds conditions about keys and values that no operation of the scenario writes.
+
+struct UnwrittenValue {
+    Spot at;
+    std::string message;
+};
+
+// A condition about such a value is likely a typo: "never committed strandet" would always pass,
+// and "await committed strandet" would always fail. So are outcomes of a `get`, except `none`, and
+// the expected value of a `cas` that must succeed. The value of a key that is appended to can be
+// anything. `lines` is ignored; earlier releases needed it.
+std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario,
+                                             const std::vector<LexedLine>& lines = {});
 
 }  // namespace whitewater::scenarios

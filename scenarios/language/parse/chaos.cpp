@@ -1,6 +1,6 @@
 // Reads the first line of chaos and the clauses of a chaos block.
+#include "scenarios/language/chaos.hpp"
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/language/profiles.hpp"
 
 namespace whitewater::scenarios {
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -53,5 +54,18 @@ Result<std::vector<std::string>> split_lines(std::string_view text, const std::s
 
 // Returns how many columns `text` takes: one per character.
 int columns_of(std::string_view text);
+
+// Finds the characters that word processors and web pages put in place of those of the language.
+
+struct Lookalike {
+    Spot place;
+    std::string name;    // "a smart quote (U+201C)"
+    std::string advice;  // "write \" instead"
+};
+
+// Returns the first look-alike character, such as a smart quote, that is outside of quotes and was
+// probably not meant as part of a key or value. An apostrophe in the middle of a word counts only
+// if that word is at `mistake`, where the line could not be read.
+std::optional<Lookalike> first_lookalike(const LexedLine& line, const Spot& mistake = {});
 
 }  // namespace whitewater::scenarios

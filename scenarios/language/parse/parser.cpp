@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/language/parse/lookalikes.hpp"
+#include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "sim/base/text.hpp"
 

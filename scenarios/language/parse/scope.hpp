@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/language/outcome.hpp"
+#include "scenarios/language/condition.hpp"
 #include "sim/base/ids.hpp"
 
 namespace whitewater::scenarios {

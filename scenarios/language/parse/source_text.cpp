@@ -1,8 +1,9 @@
-// Checks that a file is text and splits it into lines.
+// Checks that a file is text, splits it into lines, and points at places in it.
 #include <algorithm>
 #include <optional>
 
 #include "scenarios/language/parse/lexer.hpp"
+#include "scenarios/language/scenario.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
@@ -103,6 +104,31 @@ Result<std::vector<std::string>> split_lines(std::string_view text, const std::s
         text.remove_prefix(std::min(end, text.size()));
     }
     return lines;
+}
+
+// Points at a place in a scenario's source text.
+
+namespace {
+
+constexpr int max_shown_line = 400;  // characters
+
+}  // namespace
+
+Place place_of(const Scenario& scenario, const Spot& spot) {
+    return {.file = scenario.source.file,
+            .line = spot.line,
+            .column = spot.column,
+            .length = spot.length};
+}
+
+Diagnostic diagnostic_at(const Scenario& scenario, const Spot& spot, std::string message) {
+    const std::vector<std::string>& lines = scenario.source.lines;
+    Diagnostic diagnostic{place_of(scenario, spot), std::move(message), ""};
+    const bool is_known = spot.line >= 1 && static_cast<std::size_t>(spot.line) <= lines.size();
+    if (!is_known) return diagnostic;
+    const std::string& line = lines[static_cast<std::size_t>(spot.line) - 1];
+    if (columns_of(line) <= max_shown_line) diagnostic.source_line = line;
+    return diagnostic;
 }
 
 }  // namespace whitewater::scenarios

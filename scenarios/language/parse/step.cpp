@@ -1,16 +1,83 @@
 // Reads steps. The steps about time and checks are read here, and all others by functions that
 // grammar.hpp declares.
 #include <algorithm>
+#include <array>
+#include <string_view>
 
+#include "scenarios/language/parse/cursor.hpp"
 #include "scenarios/language/parse/grammar.hpp"
-#include "scenarios/language/parse/other_words.hpp"
-#include "scenarios/language/parse/restart.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/language/step.hpp"
 #include "scenarios/language/step_queries.hpp"
 
 namespace whitewater::scenarios {
 
 namespace {
+
+// Reads the steps that restart servers with another version, setting, or option.
+
+// In both functions, `statement` is the step's first word, which has already been read.
+
+// The settings in which servers may differ. The checks and the clients rely on the others, such as
+// the way of reading, for the whole cluster.
+constexpr std::array settings_of_one_server{
+    Setting::raft_pre_vote, Setting::raft_check_quorum, Setting::raft_snapshot_every,
+    Setting::raft_keep,     Setting::raft_batch,        Setting::raft_inflight};
+
+void parse_option_of_server(Cursor& line, ServerSettings& settings) {
+    const Spot name_spot = line.peek().at;
+    const std::string name = line.text("the name of an option, as in 'with option pipeline off'");
+    const std::string value = line.text("its value, as in 'with option pipeline off'");
+    if (!settings.options.emplace(name, value).second)
+        line.fail(name_spot, fmt::format("the option '{}' is set twice on this line", name));
+}
+
+void parse_setting_of_server(Cursor& line, ServerSettings& settings) {
+    line.accept("raft");  // people copy the line of the setup
+    std::vector<std::string_view> known;
+    for (const SettingRow& row : setting_table::of_raft(settings.raft)) {
+        const auto& allowed = settings_of_one_server;
+        if (std::find(allowed.begin(), allowed.end(), row.setting) == allowed.end()) continue;
+        known.push_back(row.part());
+        if (!line.is(row.part())) continue;
+        if (!settings.written.insert(row.setting).second)
+            return line.fail_here(fmt::format("'{}' is set twice on this line", row.part()));
+        line.take();
+        return parse_value(line, row);
+    }
+    known.emplace_back("option");
+    line.fail_choice("a setting that a restart can change", known);
+}
+
+// Returns true for `upgrade`, `downgrade`, and `restart A with ...`. A plain `restart` is a fault.
+bool is_planned_restart(const Cursor& line, std::string_view statement) {
+    if (statement != "restart") return statement == "upgrade" || statement == "downgrade";
+    // `restart minority with n1 just with learners` has the word twice, but no settings.
+    for (std::size_t i = 1; line.peek(i).kind != Token::Kind::end; ++i)
+        if (line.is("with", i) && !line.is("minority", i - 1) && !line.is("just", i - 1))
+            return true;
+    return false;
+}
+
+Administration parse_planned_restart(Cursor& line, std::string_view statement) {
+    using enum Administration::Kind;
+    Administration request{restart, parse_selector(line, Naming::nodes, {"with"})};
+    if (statement == "upgrade") request.kind = upgrade;
+    if (statement == "downgrade") request.kind = downgrade;
+    if (request.changes_version() && (line.is("to") || line.is("from")))
+        line.fail_here("a scenario names no version; pass the old one as --upgrade-from");
+    if (!line.accept("with")) {
+        line.expect_end({"with"});
+        return request;
+    }
+    do {
+        if (line.accept("option"))
+            parse_option_of_server(line, request.settings);
+        else
+            parse_setting_of_server(line, request.settings);
+    } while (!line.at_end());
+    return request;
+}
 
 bool is_one_of(std::string_view word, Words words) {
     return std::find(words.begin(), words.end(), word) != words.end();
@@ -185,6 +252,78 @@ Action parse_action(Cursor& line) {
     }
     line.expect_end();
     return action;
+}
+
+// Reads the steps that change the cluster's members, leader, or snapshots.
+
+namespace {
+
+// Splits `members n1 n2 learners n3` into voters and learners. `learners` is also a selector, so it
+// begins the list of learners only if a node or a name follows it.
+void split_off_learners(Cursor& line, Administration& request) {
+    std::vector<SelectorItem>& items = request.who.items;
+    const auto word =
+        std::adjacent_find(items.begin(), items.end(), [](const auto& keyword, const auto& next) {
+            return keyword.pick == Pick::learners && is_named(next);
+        });
+    if (word == items.end()) return;
+    if (word == items.begin() || !request.who.except.empty())
+        return line.fail(word->at,
+                         "write the voters and then the learners, without 'except': 'members n1 n2 "
+                         "learners n3'; to let today's learners vote, write 'learners' last");
+    // The copy gives the learners a place in the source, for later errors.
+    request.learners = request.who;
+    request.learners->items.assign(word + 1, items.end());
+    items.erase(word, items.end());
+}
+
+Administration parse_operation(Cursor& line) {
+    Administration request{Administration::Kind::operation, {}};
+    request.operation = parse_operation_name(line);
+    request.who = parse_selector(line, Naming::nodes, {"seed"});
+    if (line.accept("seed")) request.seed = line.count("the seed", {0, ~std::uint64_t{0}});
+    return request;
+}
+
+}  // namespace
+
+std::string parse_operation_name(Cursor& line) {
+    if (line.peek().kind != Token::Kind::word) {
+        line.fail_here("expected an operation of the adapter, as in 'do compact on n1', not " +
+                       line.here());
+        return {};
+    }
+    std::string name = line.take().text;
+    line.expect("on", "do compact on n1");
+    return name;
+}
+
+// Reads the rest of a step that asks something of the cluster, such as `add n6 as learner` or
+// `transfer leadership to n2`. `statement` is the step's first word, which has already been read.
+Administration parse_administration(Cursor& line, std::string_view statement) {
+    if (statement == "do") return parse_operation(line);
+    if (statement == "force") {
+        line.expect("cluster", "force cluster from n1");
+        line.expect("from", "force cluster from n1");
+        return {Administration::Kind::force_cluster, parse_selector(line, Naming::nodes, {})};
+    }
+    if (statement == "transfer") {
+        line.expect("leadership", "transfer leadership to n2");
+        line.expect("to", "transfer leadership to n2");
+    }
+    using enum Administration::Kind;
+    // The selector ends before "as" or "for". The lines below set the real kind.
+    Administration request{snapshot, parse_selector(line, Naming::nodes, {"as", "for"})};
+    if (statement == "snapshot") return request;
+    if (statement == "transfer") request.kind = transfer;
+    if (statement == "promote") request.kind = promote;
+    if (statement == "remove") request.kind = remove;
+    if (statement == "members") request.kind = members;
+    if (request.kind == members) split_off_learners(line, request);
+    if (statement == "add") request.kind = line.accept("as") ? add_learner : add;
+    if (request.kind == add_learner) line.expect("learner", "add n6 as learner");
+    if (line.accept("for")) request.lasting = line.duration();
+    return request;
 }
 
 }  // namespace whitewater::scenarios

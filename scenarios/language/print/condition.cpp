@@ -5,7 +5,6 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

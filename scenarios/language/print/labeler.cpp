@@ -1,6 +1,5 @@
 // Labels a step by its text, and counts the earlier steps with the same one.
-#include "scenarios/language/print/labeler.hpp"
-
+#include "scenarios/language/print/print.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/language/step_queries.hpp"
 

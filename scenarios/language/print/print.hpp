@@ -1,12 +1,15 @@
 // Prints the parts of a scenario in canonical form.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/language/step.hpp"
 
 namespace whitewater::scenarios {
 
@@ -70,5 +73,17 @@ std::string print_operation(const std::string& name, const std::string& who,
                             std::optional<std::uint64_t> seed);
 // Returns "upgrade n1", or "restart n1 with pre-vote on". REQUIRES: request.restarts_servers().
 std::string print_restart(const Administration& request, const std::string& who);
+
+// Gives steps the labels by which their random draws are keyed.
+
+class Labeler {
+  public:
+    // Sets `text`, `cause`, and `ordinal` of a scenario's next step, and those of its clauses.
+    void label(Step& step);
+
+  private:
+    std::map<std::string, std::uint32_t> steps_with_;    // by cause
+    std::map<std::string, std::uint32_t> clauses_with_;  // by text
+};
 
 }  // namespace whitewater::scenarios

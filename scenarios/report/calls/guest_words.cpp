@@ -9,12 +9,12 @@
 #include <bit>
 #include <span>
 
-#include "kv/store/command.hpp"
 #include "kv/cluster/observers/phrases.hpp"
-#include "kv/linearizability/history/final_operations.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
-#include "raft/interface/consensus.hpp"
+#include "kv/linearizability/history/final_operations.hpp"
+#include "kv/store/command.hpp"
 #include "raft/guest/adapter.hpp"
+#include "raft/interface/consensus.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/words.hpp"
 

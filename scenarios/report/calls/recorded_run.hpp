@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
-#include "scenarios/report/calls/call_tap.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 #include "scenarios/run/run.hpp"
 #include "sim/trace/trace.hpp"
 

@@ -9,11 +9,10 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/failure_report.hpp"
 #include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/explain/events/words.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 
 #include "scenarios/report/saved/saved_lab_title.hpp"
-#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/faults/injector.hpp"
 #include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {

@@ -1,12 +1,15 @@
-// Keeps the frames and threads that say something about the failure.
+// Quotes the parts of a stack and of a server's log that are most likely to matter.
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
+#include <set>
 
-#include "scenarios/report/markdown/sections.hpp"
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/verdict/crash.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -94,6 +97,79 @@ std::string stack_excerpt(const RecordedRun& run) {
         finding.verdict != Verdict::safety && finding.verdict != Verdict::not_linearizable;
     return (may_be_stuck ? stuck_threads(run.result.stacks) : "") +
            crash_excerpt(finding, run.result.standard_error);
+}
+
+// Quotes the lines of a whole server's own log that are most likely to matter.
+
+namespace {
+
+// Returns true if the text has the word in any case, but not as a part of "13" or "3.5".
+bool mentions(std::string text, const std::string& word) {
+    for (char& c : text) {
+        const auto byte = static_cast<unsigned char>(c);
+        c = std::isalnum(byte) != 0 || c == '.' || c == '-' ? static_cast<char>(std::tolower(byte))
+                                                            : ' ';
+    }
+    return (" " + text + " ").find(" " + word + " ") != std::string::npos;
+}
+
+// Returns the positions in the guest's state machine, such as revisions, that the explanation
+// cites.
+std::vector<std::string> cited_positions(const RecordedRun& run) {
+    std::vector<std::string> positions;
+    for (const kv::Sentence& sentence : run.explanation.sentences) {
+        const sim::Record& event = run.trace.records[sentence.events.front() - 1];
+        if (has_kind(event, kv::TraceKind::observed)) positions.push_back(std::to_string(event.a));
+    }
+    return positions;
+}
+
+}  // namespace
+
+// Returns a few of the lines that the server logged up to `until`, for a report: those with a
+// position that the explanation cites, the last ones, those before its last crash, those about a
+// recovery, and warnings. "..." marks each gap.
+std::string log_excerpt(const RecordedRun& run, NodeId server, Time until) {
+    constexpr std::size_t longest_line = 200;
+    std::vector<const CallPart*> lines;
+    for (const CallPart& part : run.calls)
+        if (part.kind == CallPart::Kind::remark && part.node == server && part.time <= until)
+            lines.push_back(&part);
+    std::set<std::size_t> chosen;
+    // The chosen lines without their digits, so that retries are quoted only once.
+    std::set<std::string> forms;
+    // Chooses the last `count` lines that fit, and aren't chosen yet.
+    const auto choose_last = [&](int count, const auto& fits) {
+        for (std::size_t i = lines.size(); count > 0 && i-- > 0;) {
+            const std::string form = without_digits(lines[i]->text);
+            if (fits(*lines[i]) && forms.insert(form).second && chosen.insert(i).second) --count;
+        }
+    };
+    const auto choose_with = [&](int count, const std::vector<std::string>& words) {
+        choose_last(count, [&](const CallPart& line) {
+            return std::any_of(words.begin(), words.end(),
+                               [&](const std::string& word) { return mentions(line.text, word); });
+        });
+    };
+    sim::Seq last_crash = 0;
+    for (const sim::Record& event : run.trace.records)
+        if (event.kind == sim::Kind::crash && event.node == server && event.time <= until)
+            last_crash = event.seq;
+    // The order matters, because only the first line that is chosen of each form gets quoted.
+    choose_with(4, cited_positions(run));
+    choose_last(3, [](const CallPart&) { return true; });
+    choose_last(3, [&](const CallPart& line) { return line.after < last_crash; });
+    choose_with(2, {"restore", "restored", "recovered", "snapshot"});
+    choose_with(2, {"warn", "warning", "error", "failed", "fatal", "panic"});
+    std::string text;
+    for (const std::size_t i : chosen) {
+        const std::string& line = lines[i]->text;
+        text += fmt::format(
+            "{}{} {}\n", text.empty() || chosen.contains(i - 1) ? "" : "...\n",
+            time_with_six_decimals(lines[i]->time),
+            cut_to(printable(line.substr(0, line.find_last_not_of('\n') + 1)), longest_line));
+    }
+    return text;
 }
 
 }  // namespace whitewater::scenarios

@@ -6,20 +6,19 @@
 
 #include <algorithm>
 
-#include "scenarios/explain/file_story.hpp"
 #include "kv/cluster/observers/membership.hpp"
-#include "scenarios/report/markdown/common_name.hpp"
-#include "scenarios/report/saved/files.hpp"
-#include "scenarios/report/calls/guest_words.hpp"
-#include "scenarios/report/markdown/markdown.hpp"
-#include "scenarios/report/markdown/course_lab.hpp"
-#include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/explain/events/words.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/explain/file_story.hpp"
+#include "scenarios/report/calls/guest_words.hpp"
+#include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/markdown/markdown.hpp"
+#include "scenarios/report/markdown/sections.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/shrink/convincing.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -11,9 +11,9 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/event_context.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
 #include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::scenarios {
 

@@ -6,7 +6,7 @@
 #include <cctype>
 
 #include "scenarios/explain/events/words.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,8 +8,8 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/diagram.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/report/markdown/sections.hpp"
 
 namespace whitewater::scenarios {
 

@@ -9,16 +9,15 @@
 #include <set>
 
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/language/hints/failed_step.hpp"
+#include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/report/result/loss.hpp"
-#include "scenarios/report/saved/saved_json.hpp"
-#include "scenarios/run/observers/stacks.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/report/saved/files.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/verdict/subcase.hpp"
-#include "scenarios/verdict/void_checks.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

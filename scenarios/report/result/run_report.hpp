@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/explanation.hpp"
-#include "raft/invariants/safety/evidence.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run.hpp"
 

@@ -5,11 +5,11 @@
 
 #include <utility>
 
-#include "kv/linearizability/checker.hpp"
 #include "kv/cluster/observers/forced_history.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "kv/linearizability/checker.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/judge.hpp"

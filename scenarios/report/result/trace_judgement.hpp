@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
+#include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/explanation.hpp"
-#include "raft/invariants/safety/evidence.hpp"
 #include "scenarios/run/run.hpp"
 #include "sim/base/result.hpp"
 #include "sim/trace/trace.hpp"

@@ -5,7 +5,7 @@
 
 #include <array>
 
-#include "scenarios/report/saved/saved_json.hpp"
+#include "scenarios/report/saved/files.hpp"
 
 namespace whitewater::scenarios {
 

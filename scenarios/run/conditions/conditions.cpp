@@ -7,8 +7,8 @@
 
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/conditions/evaluation.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 
 namespace whitewater::scenarios {
 
@@ -324,6 +324,35 @@ std::string describe(const kv::Cluster& cluster) {
     if (const NodeSet old = cluster.with_old_version() & cluster.up(); !old.is_empty())
         text += "; the old version runs on " + list_of(old);
     return text;
+}
+
+// Compares the result of an operation with the outcomes that a scenario allows.
+
+namespace {
+
+// Returns true if `result` is this outcome.
+bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationResult& result) {
+    using Ending = kv::OperationResult::Ending;
+    if (outcome.kind == Outcome::Kind::any_outcome) return true;
+    if (outcome.kind == Outcome::Kind::any_answer) return result.ending == Ending::answered;
+    if (outcome.kind == Outcome::Kind::refused) return result.ending == Ending::refused;
+    if (outcome.kind == Outcome::Kind::timeout) return result.ending == Ending::timed_out;
+    if (result.ending != Ending::answered) return false;
+    const bool is_get = kind == OperationKind::get;
+    const bool is_done = result.response.outcome == kv::Outcome::ok;
+    if (outcome.kind == Outcome::Kind::value)
+        return is_get && result.response.value == std::optional(outcome.value);
+    if (outcome.kind == Outcome::Kind::none)
+        return is_get && is_done && !result.response.value.has_value();
+    return outcome.kind == (is_done ? Outcome::Kind::ok : Outcome::Kind::failed);
+}
+
+}  // namespace
+
+bool matches(const std::vector<Outcome>& outcomes, OperationKind kind,
+             const kv::OperationResult& result) {
+    return std::any_of(outcomes.begin(), outcomes.end(),
+                       [&](const Outcome& outcome) { return is_outcome(outcome, kind, result); });
 }
 
 }  // namespace whitewater::scenarios

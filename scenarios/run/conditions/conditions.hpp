@@ -1,6 +1,8 @@
 // Evaluates the conditions of a scenario.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -8,14 +10,35 @@
 
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/workload.hpp"
+#include "kv/store/client.hpp"
+#include "scenarios/language/condition.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/conditions/message_counts.hpp"
-#include "scenarios/run/conditions/named_values.hpp"
 #include "scenarios/run/faults/chaos_run.hpp"
-#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/faults/injector.hpp"
 #include "scenarios/run/setup/selection.hpp"
+#include "sim/base/time.hpp"
 
 namespace whitewater::scenarios {
+
+// The values that steps have named. Selection keeps the names of nodes.
+
+// An operation that an earlier step has issued.
+struct NamedOperation {
+    OperationId id;
+    OperationKind kind{};
+    std::optional<kv::OperationResult> result{};  // nullopt until it ends
+};
+
+struct NamedValues {
+    std::map<std::string, Time> times;
+    std::map<std::string, std::uint64_t> terms;
+    std::map<std::string, NamedOperation> operations;
+};
+
+// Returns true if `result` is one of the outcomes that the scenario allows.
+bool matches(const std::vector<Outcome>& outcomes, OperationKind kind,
+             const kv::OperationResult& result);
 
 // Evaluates conditions against the current state of a run. Everything that it refers to must
 // outlive it.

@@ -8,7 +8,7 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "sim/chaos/choose_nodes.hpp"
+#include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {
 
@@ -123,7 +123,7 @@ const char* Administrator::operate(NodeId id, const std::string& name,
     if (!seed) seed = uniform(key.with("operation").with(id.value), 1, 999);
     cluster_.emitter().emit_request(print_operation(name, name_of(id), seed),
                                     kv::RequestKind::operation, NodeSet::of(id));
-    cluster_.ask(id, raft::Propose{as_bytes(name), {Key(*seed).with(name).bits()}, true});
+    cluster_.ask(id, raft::Operate{as_bytes(name), Key(*seed).with(name).bits()});
     return nullptr;
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <variant>
 
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 #include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {

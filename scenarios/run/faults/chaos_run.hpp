@@ -8,7 +8,6 @@
 #include "kv/cluster/cluster.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/faults/administrator.hpp"
-#include "scenarios/run/faults/counts.hpp"
 #include "scenarios/run/faults/injector.hpp"
 #include "sim/chaos/injector.hpp"
 

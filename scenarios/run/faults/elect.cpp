@@ -9,7 +9,6 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "raft/interface/configuration.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/run/setup/save_time.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,12 +4,11 @@
 
 #include <algorithm>
 
-#include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/run/liveness/service_probe.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "sim/chaos/choose_nodes.hpp"
+#include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {
 

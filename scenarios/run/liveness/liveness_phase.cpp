@@ -8,14 +8,13 @@
 
 #include "raft/interface/configuration.hpp"
 #include "raft/invariants/judge/table.hpp"
-#include "scenarios/verdict/void_checks.hpp"
-#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/setup/save_time.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/setup/selection.hpp"
-#include "sim/chaos/choose_nodes.hpp"
+#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {
 

@@ -1,5 +1,5 @@
 // Sends a write and a read to one server, and follows their results.
-#include "scenarios/run/liveness/service_probe.hpp"
+#include "scenarios/run/liveness/service_check.hpp"
 
 #include <algorithm>
 #include <string>

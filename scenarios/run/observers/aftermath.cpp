@@ -1,12 +1,19 @@
-// Tries the order of the commits first, and searches for another one only if that fails.
+// Collects what a finished run adds to its result: findings, statistics, and stacks.
 #include "scenarios/run/observers/aftermath.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "kv/cluster/observers/forced_history.hpp"
+#include "raft/invariants/judge/table.hpp"
+#include "raft/invariants/safety/known.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/language/vocabulary.hpp"
 #include "scenarios/verdict/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -85,6 +92,178 @@ std::optional<Finding> unobserved_violation(const kv::OperationTracker& operatio
         make_finding(Verdict::safety, "unobserved_violation.real_time_order", sentence);
     finding.gravity = raft::Gravity::hazard;
     return finding;
+}
+
+// Decides whose fault a failed assertion is.
+
+// A failed CHECK in raft/ is a bug in the Raft under test. Elsewhere it is a bug in Whitewater,
+// unless Raft has already violated a property that the other code relies on.
+std::vector<Finding> failed_checks(const kv::Cluster& cluster) {
+    std::vector<Finding> findings;
+    if (const auto& broken = cluster.failed_consensus()) findings.push_back(finding_of(*broken));
+    if (const std::optional<CheckFailure>& failure = cluster.failed_check()) {
+        const bool is_raft_bug = failure->file().starts_with("raft/") ||
+                                 cluster.first_property() != nullptr ||
+                                 divergence_in(cluster.safety().findings().excused()) != nullptr;
+        findings.push_back(
+            finding_of(*failure, is_raft_bug ? Verdict::safety : Verdict::internal_error));
+    }
+    for (Finding& finding : findings)
+        finding.sentence.insert(0, fmt::format("at {}: ", to_text(cluster.world().now())));
+    return findings;
+}
+
+// Counts events, operations, faults, and the checks that compared something.
+
+namespace {
+
+// Returns how much it says that a feature didn't work in this run. A run without faults says most.
+// Faults that the scenario has chosen may be meant to spoil a request, so such a run says nothing.
+std::uint64_t evidence_weight_of(const Scenario& scenario, const RunFigures& figures) {
+    if (figures.fault_counts.empty()) return 5;
+    return has_step_of<Chaos>(scenario) ? 1 : 0;
+}
+
+}  // namespace
+
+// Copies the statistics of an ended run into `figures`: its length, its operations, the faults that
+// took effect, and the checks that compared something. They show whether a run that passed has
+// tested anything.
+void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
+                 RunFigures& figures) {
+    const sim::World& world = cluster.world();
+    figures.ended = world.now();
+    figures.steps = world.steps();
+    figures.elections = cluster.elections();
+    for (const NodeId id : cluster.servers())
+        figures.committed = std::max(figures.committed, cluster.view(id).committed.value);
+    figures.operations = cluster.operations().history().size();
+    figures.answered = cluster.operations().answered();
+    for (const Entry<FaultKind>& kind : entries<FaultKind>()) {
+        const std::uint64_t count = conditions.fired(kind.value);
+        const bool is_rate = kind.value >= FaultKind::loss && kind.value <= FaultKind::reorder;
+        if (count == 0 || is_rate) continue;  // rates are no injected faults
+        figures.fault_counts[kind.value] = count;
+        figures.faults.push_back(fmt::format("{} {}", kind.word, count));
+    }
+    figures.checked = cluster.safety().checked(figures.answered);
+    // This comes last, because it is computed from the other figures.
+    figures.fairness = evidence_weight_of(scenario, figures);
+}
+
+// Adds what happened to a guest's own files to the result of a run.
+
+namespace {
+
+// Returns the exemption for a halt or a loss that the judge's table allows.
+Exemption exemption_for_notice(const raft::Notice& notice) {
+    using enum raft::FindingFact;
+    const auto exemption = [](const raft::JudgeRow* row, const std::string& what) {
+        return Exemption{std::string(row->exemption), what, std::string(row->reason)};
+    };
+    if (notice.kind == raft::Notice::Kind::undetectable_loss)
+        return exemption(row_for("storage", undetectable), notice.text);
+    if (notice.kind == raft::Notice::Kind::halt_after_damage)
+        return exemption(row_for("halt", after_damage), notice.text);
+    return exemption(row_for("halt", after_disk_error),
+                     fmt::format("the halt with '{}'", notice.text));
+}
+
+bool has_undetectable_loss(const kv::Cluster& cluster) {
+    const auto is_loss = [](const raft::Notice& notice) {
+        return notice.kind == raft::Notice::Kind::undetectable_loss;
+    };
+    return std::any_of(cluster.notices().begin(), cluster.notices().end(), is_loss);
+}
+
+// Adds the latest damage before a failure to its sentence.
+void name_damage(const kv::Cluster& cluster, Finding& finding) {
+    constexpr std::size_t most = 3;
+    std::vector<std::string> clauses;
+    for (const sim::FileDamage& damage : cluster.world().file_damage())
+        if (damage.time <= finding.at)
+            clauses.push_back(fmt::format("{} on {} at {}", damage.words, name_of(damage.node),
+                                          to_text(damage.time)));
+    if (clauses.empty() || gravity_of(finding).empty()) return;
+    if (clauses.size() > most) clauses.erase(clauses.begin(), clauses.end() - most);
+    finding.sentence +=
+        fmt::format("{} Before that, {}.", finding.sentence.ends_with('.') ? "" : ".",
+                    fmt::join(clauses, ", and "));
+    if (finding.name != "storage" && has_undetectable_loss(cluster))
+        finding.sentence += " That counts as a wiped disk, which is outside Raft's fault model.";
+}
+
+}  // namespace
+
+// Adds the adapter's warnings to the result, and an exemption for each halt or loss that is
+// allowed. If the simulated disk has lost data in a way that only POSIX allows, but neither ext4
+// nor XFS, the judge gets each later failure again with that fact, because it may then count less.
+void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result) {
+    for (const raft::Notice& notice : cluster.notices()) {
+        if (notice.kind == raft::Notice::Kind::warning)
+            result.warnings.push_back(adapter_warning_prefix + notice.text);
+        else
+            result.exemptions.push_back(exemption_for_notice(notice));
+    }
+    for (Finding& finding : result.findings) name_damage(cluster, finding);
+    const sim::Seq loss = cluster.world().first_posix_loss();
+    if (loss == 0) return;
+    // admit() appends to `result.findings`, so take the findings out first.
+    for (Finding& finding : std::exchange(result.findings, {})) {
+        // The loss can't excuse an earlier finding, and needn't excuse advice, or a finding without
+        // a gravity, which says nothing against the Raft.
+        if (finding.event < loss || gravity_of(finding).empty() ||
+            finding.gravity == raft::Gravity::advice) {
+            result.findings.push_back(std::move(finding));
+            continue;
+        }
+        // admit() may continue the sentence, and then adds a period of its own.
+        if (finding.sentence.ends_with('.')) finding.sentence.pop_back();
+        finding.facts.add(raft::FindingFact::after_posix_loss);
+        judge.admit(std::move(finding), result);
+    }
+    // The Raft's failure is excused, but the steps after it have never run.
+    if (result.findings.empty() && cluster.failed_consensus())
+        result.exemptions.push_back(
+            {rest_of_run, "the rest of the run", "a loss that only POSIX allows ended it"});
+}
+
+// Collects the stacks of all servers, and prints the first lines of each.
+
+std::string stacks_of(const kv::Cluster& cluster) {
+    std::string text;
+    try {
+        for (const NodeId server : cluster.up()) {
+            const std::string stacks = cluster.stacks(server);
+            for (const std::string_view line : lines_of(stacks))
+                text += fmt::format("{}: {}\n", name_of(server), line);
+        }
+    } catch (const raft::ConsensusFailure& failure) {  // the run already has its finding
+        text += failure.sentence + "\n";
+    }
+    return text;
+}
+
+// Formats the stacks of the waiting threads for a report, with only the first lines of each server.
+// They help to explain a stall, so a safety violation gets none.
+std::string stack_lines(const Finding& finding, std::string_view stacks) {
+    constexpr std::size_t most_of_a_server = 16;
+    constexpr std::size_t widest = 200;
+    if (stacks.empty() || finding.verdict == Verdict::safety) return {};
+    std::string text = "  threads that were waiting at the end:\n";
+    std::string_view server;
+    std::size_t count = 0;
+    // Each line begins with its server, as in "n1:", and the lines of one server are adjacent.
+    for (const std::string_view line : lines_of(stacks)) {
+        const std::string_view name = line.substr(0, line.find(':'));
+        count = name == server ? count + 1 : 1;
+        server = name;
+        if (count <= most_of_a_server)
+            text += fmt::format("  | {}\n", printable(utf8_prefix(line, widest)));
+        else if (count == most_of_a_server + 1)
+            text += fmt::format("  | {}: --json has the rest\n", server);
+    }
+    return text;
 }
 
 }  // namespace whitewater::scenarios

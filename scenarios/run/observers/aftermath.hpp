@@ -1,13 +1,18 @@
-// Checks what the clients of a run saw.
+// Collects what a finished run adds to its result: findings, statistics, and stacks.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "kv/linearizability/checker.hpp"
+#include "kv/cluster/cluster.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
+#include "kv/linearizability/checker.hpp"
+#include "scenarios/run/conditions/conditions.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
@@ -28,5 +33,30 @@ std::optional<Finding> unobserved_violation(const kv::OperationTracker& operatio
 
 // Notes how many writes the forced clusters of a run have lost, if any.
 void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list);
+
+// Turns the assertions that failed in a run into findings.
+
+// Returns the Raft's own failure, and a failed CHECK, if the cluster has stopped for those.
+std::vector<Finding> failed_checks(const kv::Cluster& cluster);
+
+// Collects the statistics of a run that is over.
+
+// Fills in the run's statistics: its length, elections, operations, faults, and active checks.
+void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
+                 RunFigures& figures);
+
+// The part of a result that comes from the servers' own files.
+
+// Adds the servers' warnings and halts to the result. Judges findings again if they came after a
+// loss of data that only POSIX allows.
+void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& result);
+
+// The places where the threads of another Raft wait. They explain why something didn't happen.
+
+// Returns the stacks of all running servers, each line prefixed with the server's name.
+std::string stacks_of(const kv::Cluster& cluster);
+
+// Returns the part of a report that shows `stacks`; empty unless they can explain the finding.
+std::string stack_lines(const Finding& finding, std::string_view stacks);
 
 }  // namespace whitewater::scenarios

@@ -1,7 +1,7 @@
 // Matches an adapter's patterns against the servers' files.
 #include "scenarios/run/observers/checked_files.hpp"
 
-#include "sim/base/file_pattern.hpp"
+#include "sim/base/file_change.hpp"
 #include "sim/disk/file_system/file_tree.hpp"
 
 namespace whitewater::scenarios {

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

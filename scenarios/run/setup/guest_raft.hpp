@@ -25,7 +25,7 @@ class GuestRaft {
     void use_functions_of(const ww_raft& raft) { adapter_ = raft::guest::Adapter(raft); }
 
     // Lets an older version run beside this one. The adapters of both must outlive this object.
-    // REQUIRES: why_unmixable() in adapters/common_ground.hpp has no objection.
+    // REQUIRES: why_unmixable() in common_ground.hpp has no objection.
     void mix_with(const GuestRaft& old_version);
     // Returns a Raft that declares only what both versions can do; null without mix_with().
     const GuestRaft* mixed() const { return mixed_.get(); }

@@ -2,6 +2,7 @@
 #include "scenarios/run/setup/run_options.hpp"
 
 #include <fmt/format.h>
+
 #include "scenarios/run/setup/guest_raft.hpp"
 
 namespace whitewater::scenarios {

@@ -3,12 +3,12 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <string>
-
 #include <functional>
 #include <optional>
 #include <set>
+#include <string>
 #include <vector>
+
 #include "kv/cluster/cluster.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "scenarios/verdict/judge.hpp"

@@ -8,7 +8,7 @@
 
 #include "raft/interface/configuration.hpp"
 #include "scenarios/language/print/print.hpp"
-#include "sim/chaos/choose_nodes.hpp"
+#include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,12 +4,12 @@
 #include <algorithm>
 
 #include "raft/invariants/judge/table.hpp"
-#include "scenarios/language/fault_selectors.hpp"
 #include "scenarios/language/print/print.hpp"
-#include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
+#include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/steps/step_runner.hpp"
-#include "sim/chaos/choose_nodes.hpp"
+#include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/language/print/labeler.hpp"
+#include "scenarios/language/print/print.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/verdict.hpp"

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/liveness/recovery_clients.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -222,9 +222,8 @@ void StepRunner::lift_faults_of(NodeSet servers) {
     sim::World& world = cluster_.world();
     world.set_cause(last_step_event_);
     world.inject(sim::Heal{servers});
-    for (const MachineFault& repair :
-         {MachineFault(DiskMends{}), MachineFault(DiskMends{MachinePart::state_machine}),
-          MachineFault(ClockMends{}), MachineFault(Resume{})})
+    for (const MachineFault& repair : {MachineFault(DiskMends{}), MachineFault(ApplyMends{}),
+                                       MachineFault(ClockMends{}), MachineFault(Resume{})})
         world.inject(sim::OnMachines{servers, repair});
     world.set_cause(0);
 }

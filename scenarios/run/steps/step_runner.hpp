@@ -15,7 +15,6 @@
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/message_counts.hpp"
 #include "scenarios/run/faults/chaos_run.hpp"
-#include "scenarios/run/faults/counts.hpp"
 #include "scenarios/run/faults/elect.hpp"
 #include "scenarios/run/faults/in_force.hpp"
 #include "scenarios/run/faults/injector.hpp"
@@ -173,7 +172,7 @@ class StepRunner {
     bool has_caught_up(const Lagging& lagging);
     // Takes a snapshot, or does an operation of the adapter, on each of the nodes.
     void operate(NodeSet nodes, const Step& step);
-    // These four are in operator/.
+    // These four are in operator_steps.cpp.
     void begin_restart(const Administration& request, NodeSet servers, const Step& step);
     void end_restart(const Stopping& stopping);
     void force_cluster(NodeSet who, const Step& step);

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/run/faults/chaos_run.hpp"
-#include "scenarios/run/faults/counts.hpp"
+#include "scenarios/run/faults/injector.hpp"
 #include "scenarios/run/setup/step_inputs.hpp"
 #include "scenarios/verdict/verdict.hpp"
 

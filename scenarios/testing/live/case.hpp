@@ -1,17 +1,85 @@
 // One case of a property test: a live run, its recording, and the test's predicates.
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
 #include <string>
 #include <vector>
 #include <whitewater/detail/property_search.hpp>
 #include <whitewater/test.hpp>
 
+#include "kv/cluster/cluster.hpp"
+#include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run_loop.hpp"
 #include "scenarios/testing/case_source.hpp"
-#include "scenarios/testing/live/observations.hpp"
-#include "scenarios/testing/live/recording.hpp"
+#include "sim/base/ids.hpp"
+#include "sim/base/time.hpp"
 
 namespace whitewater::test::detail {
+
+// The scenario that a test writes by its calls.
+
+class Recording {
+  public:
+    // `start` has no steps. `text` always gets a scenario file with the steps so far, which a
+    // signal handler may read. It must outlive this object.
+    Recording(const scenarios::Scenario& start, std::string& text);
+
+    // Parses the lines as if they came next, but doesn't add them.
+    Result<std::vector<scenarios::Step>> parse(const std::string& lines) const;
+    // Adds the step, with a comment that names the caller.
+    void add(scenarios::Step step, Caller caller);
+    // Lets the text end with this line, until the next step is added.
+    void foresee(const std::string& line);
+    // Makes the operation of an earlier step demand an outcome.
+    void demand(std::size_t step, const scenarios::Outcome& outcome);
+    void cut_after(std::size_t step);
+
+    const scenarios::Scenario& scenario() const { return scenario_; }
+
+  private:
+    scenarios::Scenario scenario_;
+    std::string definitions_;  // the steps that define names, which later ones may use
+    std::string& text_;
+    std::size_t added_size_;  // of the text without a foreseen line
+    int lines_;               // likewise
+};
+
+// Remembers two things that the cluster doesn't keep: the entries of each log, and refusals.
+
+// It shares nothing with the checkers, so that a test can state their properties independently.
+class Observations final : public kv::ClusterObserver {
+  public:
+    void on_observation(const raft::Observation& said) override {
+        using enum raft::ObservationKind;
+        if (said.kind == recovered || said.kind == snapshot_loaded) logs_[said.node].clear();
+        if (said.kind != appended && said.kind != truncated) return;
+        Entries& log = logs_[said.node];
+        log.resize(said.entry.index.value);
+        if (said.kind == appended) log.emplace_back(LogEntry{said.entry.term.value, said.hash});
+    }
+    // The history calls such an outcome unknown, because a copy of the request may still arrive.
+    void on_result(OperationId op, const kv::OperationResult& result, Time now) override {
+        if (result.ending == kv::OperationResult::Ending::refused) refusals_[op.value] = now;
+    }
+
+    std::optional<LogEntry> entry(NodeId node, std::uint64_t index) const {
+        const auto log = logs_.find(node);
+        if (log == logs_.end() || index >= log->second.size()) return std::nullopt;
+        return log->second[index];
+    }
+    std::optional<Time> time_of_refusal(OperationId op) const {
+        const auto refusal = refusals_.find(op.value);
+        return refusal == refusals_.end() ? std::nullopt : std::optional(refusal->second);
+    }
+
+  private:
+    using Entries = std::vector<std::optional<LogEntry>>;  // by index
+    std::map<NodeId, Entries> logs_;
+    std::map<std::uint64_t, Time> refusals_;  // by operation
+};
 
 // No exception may pass through the simulator. So whatever goes wrong during an event is only
 // noted, and the call that is waiting throws once its step is over.
@@ -80,5 +148,22 @@ class Case {
     scenarios::RunOptions options_;
     scenarios::RunLoop loop_;  // last, because its servers report to the members above at once
 };
+
+// Converts between the types of <whitewater/test.hpp> and those of the simulator.
+
+inline Node node_of(NodeId id) {
+    return static_cast<Node>(id.value);
+}
+
+// Returns "1.5s", as steps write it.
+inline std::string text_of(Duration duration) {
+    return to_text(microseconds(duration.count()));
+}
+
+// Returns the first word of the step that injects it.
+const char* verb_of(Outage::Kind kind);
+
+// Returns the operation with this index in the history.
+Operation operation_at(std::size_t index, const Case& live);
 
 }  // namespace whitewater::test::detail

@@ -1,7 +1,7 @@
 // The cases of simulate(): the runs of a test's body.
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/start.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/start.hpp"
 
 namespace whitewater::test::detail {
 

@@ -3,7 +3,6 @@
 
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/live/conversions.hpp"
 
 namespace whitewater::test {
 

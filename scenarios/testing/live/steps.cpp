@@ -1,14 +1,15 @@
-// Turns the calls of clients, and workloads, into steps.
+// Turns the calls of a test into steps: its clients, workloads, waits, faults, and outages.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <set>
 #include <stdexcept>
 #include <utility>
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/live/conversions.hpp"
 
 namespace whitewater::test {
 
@@ -122,6 +123,133 @@ void Cluster::start_workload(const Workload& workload, Caller caller) {
 
 void Cluster::stop_workload(Caller caller) {
     step("stop load", caller);
+}
+
+// Turns a test's waits and faults into steps.
+
+void Cluster::step(const std::string& line, Caller caller) {
+    case_->perform(line, caller);
+}
+
+void Cluster::run_for(Duration duration, Caller caller) {
+    step("wait " + detail::text_of(duration), caller);
+}
+
+void Cluster::run_until(const std::string& description, const Predicate& predicate,
+                        Duration timeout, Caller caller) {
+    if (case_->wait_until(predicate, microseconds(timeout.count()), caller)) return;
+    case_->end_with(detail::Objection::Kind::failure,
+                    fmt::format("run_until \"{}\" timed out after {}: {}", description,
+                                detail::text_of(timeout), scenarios::describe(case_->cluster())),
+                    caller);
+}
+
+Node Cluster::await_leader(Duration timeout, Caller caller) {
+    leader(caller);  // skips the test if the adapter reports no roles
+    step("await leader within " + detail::text_of(timeout), caller);
+    return leader(caller).value();
+}
+
+Node Cluster::await_leader_except(Node node, Duration timeout, Caller caller) {
+    leader(caller);  // likewise
+    step(fmt::format("await leader among all except {} within {}", to_string(node),
+                     detail::text_of(timeout)),
+         caller);
+    NodeSet others = case_->cluster().configuration().members();
+    others.erase(NodeId{static_cast<std::uint32_t>(node)});
+    return detail::node_of(case_->cluster().leader(others).value());
+}
+
+void Cluster::await_convergence(Duration timeout, Caller caller) {
+    step("await converged within " + detail::text_of(timeout), caller);
+}
+
+void Cluster::crash(Node node, Caller caller) {
+    step("crash " + to_string(node), caller);
+}
+
+void Cluster::restart(Node node, Caller caller) {
+    step("restart " + to_string(node), caller);
+}
+
+void Cluster::isolate(Node node, Caller caller) {
+    step("isolate " + to_string(node), caller);
+}
+
+void Cluster::partition(const std::vector<Node>& group, Caller caller) {
+    const std::set<Node> side(group.begin(), group.end());
+    const std::vector<Node> all = nodes();
+    if (side.empty() || side == std::set<Node>(all.begin(), all.end())) return heal(caller);
+    std::string line = "partition";
+    for (const Node node : side) line += " " + to_string(node);
+    step(line + " | rest", caller);
+}
+
+void Cluster::heal(Caller caller) {
+    step("heal", caller);
+}
+
+void Cluster::always(const std::string& description, Predicate predicate, Caller caller) {
+    case_->always(description, std::move(predicate), caller);
+}
+
+void Cluster::sometimes(const std::string& description, Predicate predicate, Caller caller) {
+    case_->sometimes(description, std::move(predicate), caller);
+}
+
+void Cluster::recover(Caller caller) {
+    case_->recover(caller);
+}
+
+// Injects a plan of outages. Its limits are applied here, and not by the generator, so that
+// shrinking can't break them.
+
+namespace {
+
+using OutageEnds = std::map<Node, Duration>;
+
+// Returns a running server without an outage, and prefers one that is the target.
+std::optional<Node> victim_of(const Outage& outage, const Cluster& cluster, const OutageEnds& ends,
+                              Caller caller) {
+    const std::optional<Node> leader = cluster.leader(caller);
+    std::optional<Node> substitute;
+    for (const Node node : cluster.nodes()) {
+        if (ends.contains(node) || cluster.role(node, caller) == Role::down) continue;
+        if ((node == leader) == (outage.target == Outage::Target::leader)) return node;
+        if (!substitute) substitute = node;
+    }
+    return substitute;
+}
+
+// Waits until at most `count` outages are left.
+void outlast(std::size_t count, OutageEnds& ends, Cluster& cluster, Caller caller) {
+    while (true) {
+        // At the very time of its end, an outage may still be in force.
+        std::erase_if(ends, [&](const auto& end) { return end.second < cluster.now(); });
+        if (ends.size() <= count) return;
+        Duration first = Duration::max();
+        for (const auto& end : ends) first = std::min(first, end.second);
+        cluster.run_for(first - cluster.now() + std::chrono::milliseconds(1), caller);
+    }
+}
+
+}  // namespace
+
+void Cluster::inject(const std::vector<Outage>& plan, OutageLimits limits, Caller caller) {
+    if (limits.max_down < 1)
+        case_->end_with(detail::Objection::Kind::mistake, "max_down must be at least 1", caller);
+    OutageEnds ends;
+    for (const Outage& outage : plan) {
+        if (outage.delay != Duration::zero()) run_for(outage.delay, caller);
+        outlast(static_cast<std::size_t>(limits.max_down) - 1, ends, *this, caller);
+        const std::optional<Node> victim = victim_of(outage, *this, ends, caller);
+        if (!victim) continue;
+        step(fmt::format("{} {} for {}", detail::verb_of(outage.kind), to_string(*victim),
+                         detail::text_of(outage.duration)),
+             caller);
+        ends[*victim] = now() + outage.duration;
+    }
+    outlast(0, ends, *this, caller);
 }
 
 }  // namespace whitewater::test

@@ -6,8 +6,7 @@
 
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/live/conversions.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::test {
 

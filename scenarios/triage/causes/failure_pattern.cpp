@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "scenarios/shrink/draft.hpp"
 #include "sim/base/hash.hpp"
 

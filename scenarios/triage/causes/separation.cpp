@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "raft/invariants/safety/findings.hpp"
-#include "raft/invariants/safety/follows.hpp"
+#include "raft/invariants/safety/known.hpp"
 #include "scenarios/verdict/judge.hpp"
 
 namespace whitewater::scenarios {

@@ -4,17 +4,16 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/triage/causes/separation.hpp"
-#include "scenarios/report/saved/files.hpp"
-#include "scenarios/triage/project/known_bug.hpp"
-#include "scenarios/report/saved/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/run/setup/options.hpp"
-#include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/verdict/subcase.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/options.hpp"
 #include "scenarios/run/setup/overrides.hpp"
+#include "scenarios/triage/causes/separation.hpp"
+#include "scenarios/triage/project/known_bug.hpp"
+#include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,8 +10,7 @@
 #include <vector>
 
 #include "scenarios/language/parse/suggest.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

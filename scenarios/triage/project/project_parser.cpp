@@ -12,9 +12,9 @@
 #include <algorithm>
 
 #include "raft/invariants/safety/names.hpp"
-#include "scenarios/triage/project/project.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "sim/base/lines.hpp"
+#include "scenarios/triage/project/project.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/report/saved/saved_defaults.hpp"
+#include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios {
@@ -103,7 +103,7 @@ class Retrier {
 
     bool is_kept_failure(const Finding& finding) const {
         const std::string& id = example_.finding.id;
-        return finding.id == id || finding.signature == id || finding.was_called(id);
+        return finding.is_stored_as(id);
     }
 
     bool resembles(const Finding& finding) const {

@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
+#include "scenarios/shrink/shrinker.hpp"
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
-#include "scenarios/shrink/shrinker.hpp"
 
 namespace whitewater::scenarios {
 

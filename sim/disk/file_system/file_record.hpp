@@ -25,10 +25,10 @@
 #include <vector>
 
 #include "sim/base/time.hpp"
-#include "sim/trace/details.hpp"
 #include "sim/disk/crash.hpp"
 #include "sim/disk/file_system/file_tree.hpp"
 #include "sim/disk/file_system/write_history.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

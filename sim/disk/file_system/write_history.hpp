@@ -9,9 +9,9 @@
 #include <optional>
 #include <vector>
 
-#include "sim/faults/kinds.hpp"
-#include "sim/trace/details.hpp"
 #include "sim/disk/file_system/file_tree.hpp"
+#include "sim/faults/kinds.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

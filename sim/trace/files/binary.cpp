@@ -1,14 +1,82 @@
-// Writes a binary trace, either at once from memory or while the run goes on.
+// Writes and reads binary traces.
 #include "sim/trace/files/binary.hpp"
 
+#include <algorithm>
 #include <utility>
+#include <vector>
 
 #include "sim/base/check.hpp"
+#include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/binary_layout.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/invariants.hpp"
-#include "sim/trace/files/packer.hpp"
+#include "sim/trace/files/parts.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
+
+// Assembles a binary trace from its chunks. It compresses each at once, so that memory holds only
+// the compressed file.
+class TracePacker {
+  public:
+    // The times are 0 if the chunk has no events.
+    struct Chunk {
+        ChunkRange range;
+        Time first_time;
+        Time last_time;
+        Bytes columns;
+    };
+    // REQUIRES: `chunk` follows the one added before.
+    void add(const Chunk& chunk);
+
+    // Returns the whole file. `head` is the content of its header.
+    Bytes file(const TraceHeader& head) const;
+
+    std::uint64_t size() const { return chunks_.size(); }
+
+  private:
+    Bytes chunks_;
+    std::vector<DirectoryEntry> directory_;  // offsets are relative to the first chunk
+};
+
+void TracePacker::add(const Chunk& chunk) {
+    const Bytes packed = deflated(chunk.columns);
+    DirectoryEntry entry;
+    entry.offset = chunks_.size();
+    entry.size = static_cast<std::uint32_t>(packed.size());
+    entry.columns = static_cast<std::uint32_t>(chunk.columns.size());
+    entry.checksum = crc32_of(packed);
+    entry.range = chunk.range;
+    entry.first_time = chunk.first_time;
+    entry.last_time = chunk.last_time;
+    directory_.push_back(entry);
+    chunks_.insert(chunks_.end(), packed.begin(), packed.end());
+}
+
+Bytes TracePacker::file(const TraceHeader& head) const {
+    const std::string header = header_json(head);
+    Bytes bytes(trace_magic.begin(), trace_magic.end());
+    bytes.reserve(trace_header_start + header.size() + chunks_.size() +
+                  directory_.size() * directory_entry_size + trace_tail_size);
+    Writer writer(bytes);
+    writer.u32(static_cast<std::uint32_t>(header.size()));
+    writer.u32(crc32_of(as_bytes(header)));
+    writer.raw(as_bytes(header));
+    const std::uint64_t first_chunk = bytes.size();
+    writer.raw(chunks_);
+
+    Bytes entries;
+    Writer entry_writer(entries);
+    for (DirectoryEntry entry : directory_) {
+        entry.offset += first_chunk;
+        write(entry_writer, entry);
+    }
+    writer.raw(entries);
+    writer.u32(static_cast<std::uint32_t>(directory_.size()));
+    writer.u32(crc32_of(entries));
+    writer.raw(as_bytes(trace_end_mark));
+    return bytes;
+}
 
 namespace {
 
@@ -96,6 +164,241 @@ Bytes BinaryRecording::file(const Trace& about) {
     head.facts = facts_;
     head.texts = texts_;
     return packer_->file(head);
+}
+
+// Reads a binary trace and finds all damage.
+
+namespace {
+
+using Problem = std::string;  // what is wrong with the file, or empty
+
+class BinaryReader final : public TraceParts {
+  public:
+    enum class Extent : std::uint8_t { chunk, whole };  // of a part
+
+    BinaryReader(ByteView bytes, std::string file, Extent extent)
+        : bytes_(bytes), file_(std::move(file)), extent_(extent) {}
+
+    std::optional<Diagnostic> read_next() override {
+        if (is_open_) {
+            forget_last_part();
+        } else if (std::optional<Diagnostic> problem = open()) {
+            return problem;
+        }
+        while (!is_done()) {
+            if (Problem problem = next_chunk(); !problem.empty()) return error(problem);
+            if (extent_ == Extent::chunk) break;
+        }
+        if (Problem problem = totals(); !problem.empty()) return error(problem);
+        if (const auto broken = violated_in_part(header_.trace, earlier_)) return error(*broken);
+        if (header_.format < trace_format_version) upgrade(header_.trace);
+        return std::nullopt;
+    }
+    bool is_done() const override { return is_open_ && chunks_read_ == directory_.size(); }
+    const TraceHeader& so_far() const override { return header_; }
+
+    Trace take() { return std::move(header_.trace); }
+
+  private:
+    std::optional<Diagnostic> open() {
+        if (Problem problem = magic(); !problem.empty()) return error(problem);
+        std::string_view json;
+        if (Problem problem = header_text(json); !problem.empty()) return error(problem);
+        Result<TraceHeader> header = read_header(json, Place{file_, 0, 0, 1});
+        if (!header) return header.errors().front();
+        header_ = std::move(header.value());
+        if (header_.format < trace_format_version) extent_ = Extent::whole;
+        if (Problem problem = directory(); !problem.empty()) return error(problem);
+        if (Problem problem = make_room(); !problem.empty()) return error(problem);
+        offset_ = header_end();
+        is_open_ = true;
+        return std::nullopt;
+    }
+
+    void forget_last_part() {
+        Trace& trace = header_.trace;
+        if (!trace.records.empty()) earlier_.time = trace.records.back().time;
+        earlier_.events += trace.records.size();
+        earlier_.facts += trace.facts.size();
+        earlier_.details = trace.details.size();
+        earlier_.texts = trace.texts.size();
+        trace.records.clear();
+        trace.facts.clear();
+    }
+
+    Diagnostic error(const std::string& message) const {
+        return {Place{file_, 0, 0, 1}, message, {}};
+    }
+
+    Problem magic() const {
+        const std::string_view text = as_text(bytes_);
+        if (text.starts_with(trace_magic)) return {};
+        if (trace_magic.starts_with(text)) return "the trace is cut off in its first bytes";
+        if (text.starts_with(trace_magic.substr(0, 4)))
+            return "this trace was corrupted by a transfer in text mode";
+        return "this is not a binary trace of Whitewater";
+    }
+
+    Problem header_text(std::string_view& json) const {
+        Reader reader(bytes_.subspan(trace_magic.size()));
+        const std::uint32_t size = reader.u32();
+        const std::uint32_t checksum = reader.u32();
+        const ByteView text = reader.raw(size);
+        const bool has_end = as_text(bytes_).ends_with(trace_end_mark);
+        if (!reader.ok() && has_end) return "the trace's header is corrupt: its length is wrong";
+        if (!reader.ok()) return cut_off("in the middle of its header");
+        if (crc32_of(text) != checksum)
+            return "the trace's header is corrupt: its checksum is wrong";
+        json = as_text(text);
+        return {};
+    }
+
+    Problem cut_off(const char* where) const {
+        return fmt::format("the trace is cut off: it ends at byte {}, {}", bytes_.size(), where);
+    }
+
+    std::size_t header_end() const {
+        return trace_header_start + load_le(bytes_.data() + trace_magic.size(), 4);
+    }
+
+    Problem directory() {
+        const std::size_t left = bytes_.size() - header_end();
+        const ByteView end = bytes_.last(std::min(left, trace_end_mark.size()));
+        if (left < trace_tail_size || as_text(end) != trace_end_mark)
+            return cut_off("without the mark that ends a whole one");
+        Reader tail(bytes_.last(trace_tail_size));
+        const std::uint64_t count = tail.u32();
+        const std::uint32_t checksum = tail.u32();
+        if (count > (left - trace_tail_size) / directory_entry_size)
+            return "the trace's directory is corrupt: it is larger than the file";
+        const std::size_t size = count * directory_entry_size;
+        const ByteView entries = bytes_.last(trace_tail_size + size).first(size);
+        if (crc32_of(entries) != checksum)
+            return "the trace's directory is corrupt: its checksum is wrong";
+        Reader reader(entries);
+        for (std::uint64_t i = 0; i < count; ++i) directory_.push_back(read_entry(reader));
+        return {};
+    }
+
+    // Checks the limits before anything is inflated. Vectors that grow step by step would need up
+    // to three times the memory. Each item takes three bytes or more, which bounds false claims.
+    Problem make_room() {
+        ChunkRange all;
+        std::uint64_t columns = 0;
+        for (const DirectoryEntry& entry : directory_) {
+            all.events += entry.range.events;
+            all.facts += entry.range.facts;
+            all.texts += entry.range.texts;
+            columns += entry.columns;
+        }
+        if (all.events > most_trace_events) return beyond_trace_limit("100 million events");
+        if (std::max(all.facts, all.texts) > most_trace_parts)
+            return beyond_trace_limit("200 million facts or texts");
+        if (columns > most_trace_bytes) return beyond_trace_limit("4 GiB when it is inflated");
+        std::uint64_t items = std::min(columns, bytes_.size() * largest_expansion) / 3;
+        if (extent_ == Extent::chunk) items = std::min(items, largest_chunk);
+        header_.trace.records.reserve(std::min({all.events, header_.events, items}));
+        header_.trace.facts.reserve(std::min({all.facts, header_.facts, items}));
+        header_.trace.texts.reserve(std::min({all.texts, header_.texts, items}));
+        return {};
+    }
+
+    // Checks the limits for what only the chunks tell.
+    Problem contents_so_far() {
+        const Trace& trace = header_.trace;
+        for (; counted_texts_ < trace.texts.size(); ++counted_texts_)
+            text_bytes_ += trace.texts[counted_texts_].text.size();
+        if (text_bytes_ > most_trace_text) return beyond_trace_limit("16 GiB of texts");
+        if (trace.details.size() > most_trace_parts)
+            return beyond_trace_limit("200 million details");
+        return {};
+    }
+
+    // Returns "chunk 3 of 12 (events 131073 to 196608, bytes 1024 to 4095)"
+    std::string name_of_chunk(std::size_t i) const {
+        const DirectoryEntry& entry = directory_[i];
+        return fmt::format("chunk {} of {} (events {} to {}, bytes {} to {})", i + 1,
+                           directory_.size(), entry.range.first,
+                           entry.range.first + entry.range.events - 1, entry.offset,
+                           entry.offset + entry.size - 1);
+    }
+
+    Seq events_read() const { return earlier_.events + header_.trace.records.size(); }
+
+    Problem next_chunk() {
+        const std::size_t i = chunks_read_++;
+        const DirectoryEntry& entry = directory_[i];
+        if (entry.offset != offset_ || entry.range.first != events_read() + 1 ||
+            entry.range.events > largest_chunk)
+            return fmt::format("{} does not follow the one before it", name_of_chunk(i));
+        if (const Problem problem = chunk(entry); !problem.empty())
+            return fmt::format("{} is corrupt: {}", name_of_chunk(i), problem);
+        offset_ += entry.size;
+        return contents_so_far();
+    }
+
+    // Checks that the parts so far don't exceed the header's counts, and that all parts reach them.
+    Problem totals() const {
+        const std::size_t directory_size = directory_.size() * directory_entry_size;
+        if (is_done() && offset_ != bytes_.size() - trace_tail_size - directory_size)
+            return "the trace's chunks do not fill the file";
+        const auto fits = [&](std::uint64_t count, std::uint64_t claimed) {
+            return is_done() ? count == claimed : count <= claimed;
+        };
+        const Trace& trace = header_.trace;
+        if (!fits(events_read(), header_.events) ||
+            !fits(earlier_.facts + trace.facts.size(), header_.facts) ||
+            !fits(trace.texts.size(), header_.texts))
+            return "the trace does not hold as many events, facts and texts as its header says";
+        return {};
+    }
+
+    Problem chunk(const DirectoryEntry& entry) {
+        const ByteView all = bytes_.subspan(static_cast<std::size_t>(entry.offset));
+        if (entry.size > all.size()) return "it is larger than the file";
+        const ByteView compressed = all.first(entry.size);
+        if (crc32_of(compressed) != entry.checksum) return "its checksum is wrong";
+        const std::optional<Bytes> columns = inflated(compressed, entry.columns);
+        if (!columns) return fmt::format("it does not inflate to {} bytes", entry.columns);
+        Problem problem = decode_chunk(*columns, entry.range, state_, header_.trace);
+        if (!problem.empty() || entry.range.events == 0) return problem;
+        const std::vector<Record>& records = header_.trace.records;
+        const Time first = records[records.size() - entry.range.events].time;
+        if (first != entry.first_time || records.back().time != entry.last_time)
+            return "its times are not those of the directory";
+        return {};
+    }
+
+    ByteView bytes_;
+    std::string file_;
+    Extent extent_;
+    bool is_open_ = false;
+    TraceHeader header_;
+    std::vector<DirectoryEntry> directory_;
+    std::size_t chunks_read_ = 0;
+    std::uint64_t offset_ = 0;  // of the next chunk
+    FieldState state_;
+    EarlierParts earlier_;
+    std::size_t counted_texts_ = 0;
+    std::uint64_t text_bytes_ = 0;  // of those texts
+};
+
+}  // namespace
+
+Result<Trace> from_binary(ByteView bytes, const std::string& file) {
+    BinaryReader reader(bytes, file, BinaryReader::Extent::whole);
+    if (std::optional<Diagnostic> problem = reader.read_next()) return std::move(*problem);
+    return reader.take();
+}
+
+std::unique_ptr<TraceParts> parts_of_binary(ByteView bytes, const std::string& file) {
+    return std::make_unique<BinaryReader>(bytes, file, BinaryReader::Extent::chunk);
+}
+
+bool is_binary_trace(ByteView bytes) {
+    const std::string_view text = as_text(bytes);
+    return !text.empty() &&
+           (text.starts_with(trace_magic.substr(0, 4)) || trace_magic.starts_with(text));
 }
 
 }  // namespace whitewater::sim

@@ -8,9 +8,8 @@
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/result.hpp"
-#include "sim/trace/trace.hpp"
 #include "sim/trace/files/chunk.hpp"
-#include "sim/trace/files/chunk_encoder.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

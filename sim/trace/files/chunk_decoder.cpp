@@ -5,7 +5,6 @@
 #include "sim/trace/files/chunk_predictions.hpp"
 #include "sim/trace/files/columns.hpp"
 #include "sim/trace/files/header.hpp"
-#include "sim/trace/files/numbers.hpp"
 
 namespace whitewater::sim {
 

@@ -13,8 +13,8 @@
 
 #include <algorithm>
 
-#include "sim/trace/names.hpp"
 #include "sim/trace/files/parts.hpp"
+#include "sim/trace/names.hpp"
 
 namespace whitewater::sim {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "sim/base/result.hpp"
-#include "sim/trace/trace.hpp"
 #include "sim/trace/files/columns.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {
 

@@ -1,19 +1,23 @@
-// Writes a trace as JSON Lines.
-//
-// A name in the schema is used only if it is UTF-8, doesn't start with a digit or a sign, and
-// doesn't occur earlier in its list. Otherwise the number is written. If the name of `a`, `b`, or
-// the label would collide with another key, the key is `a`, `b`, or `label`.
+// Writes and reads traces as JSON Lines.
 #include "sim/trace/files/json.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/base/check.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 
 namespace whitewater::sim {
+
+// Writes a trace as JSON Lines.
+//
+// A name in the schema is used only if it is UTF-8, doesn't start with a digit or a sign, and
+// doesn't occur earlier in its list. Otherwise the number is written. If the name of `a`, `b`, or
+// the label would collide with another key, the key is `a`, `b`, or `label`.
 
 namespace {
 
@@ -200,6 +204,257 @@ std::string event_json(const Trace& trace, Seq seq) {
     std::string line;
     LineWriter(trace, seq, line).event(trace.records[seq - 1]);
     return line;
+}
+
+// Reads a trace from JSON Lines.
+
+namespace {
+
+using Json = nlohmann::json;
+using Problem = std::string;  // what is wrong with a line, or empty
+
+// Reads a number, or a word that stands for one.
+std::optional<std::uint64_t> value_in(const Json& json, const WordList* words) {
+    if (words != nullptr && json.is_string()) {
+        if (const auto number = words->number(json.get_ref<const std::string&>())) return number;
+    }
+    return number_in(json);
+}
+
+std::optional<NodeId> address_in(const Json& json) {
+    if (!json.is_string()) return std::nullopt;
+    return address_named(json.get_ref<const std::string&>());
+}
+
+// Returns the beginning of an invalid value, for an error message.
+std::string shown(const Json& json) {
+    constexpr std::size_t enough = 40;
+    if (json.is_structured()) return json.is_array() ? "a list" : "an object";
+    const std::string text = json.dump(-1, ' ', true, Json::error_handler_t::replace);
+    return text.size() <= enough ? text : text.substr(0, enough) + "...";
+}
+
+// Turns parsed lines into the events, texts and facts of a trace.
+class LineReader {
+  public:
+    explicit LineReader(Trace& trace) : trace_(trace), names_(trace.schema) {}
+
+    Problem read(const Json& line) {
+        if (!line.is_object()) return "an event is an object: {\"seq\":...}";
+        const auto seq = line.find("seq");
+        const Seq next = trace_.records.size() + 1;
+        const std::optional<Seq> number = seq == line.end() ? std::nullopt : number_in(*seq);
+        if (number == Seq{0} && next == 1) return beginning(line);
+        if (number != next)
+            return fmt::format(
+                "expected event {} here: a line is missing, repeated, or out of order", next);
+        return event(line, next);
+    }
+
+  private:
+    Problem beginning(const Json& line) {
+        const auto set = line.find("set");
+        if (set == line.end() || line.size() != 2) return "event 0 has facts only";
+        return facts(*set, 0);
+    }
+
+    Problem event(const Json& line, Seq seq) {
+        const auto kind_found = line.find("kind");
+        if (kind_found == line.end()) return "the event has no \"kind\"";
+        const auto kind = value_in(*kind_found, &names_.kinds());
+        if (!kind || *kind > 255)
+            return fmt::format("{} is not a kind of the schema", shown(*kind_found));
+        Record record;
+        record.kind = static_cast<Kind>(*kind);
+        details_.clear();
+        for (const auto& [key, value] : line.items()) {
+            const std::optional<std::uint64_t> detail = names_.details().number(key);
+            const bool is_detail =
+                detail && names_.of(record.kind).may_have(static_cast<DetailKey>(*detail));
+            if (is_detail ? !add_detail(static_cast<DetailKey>(*detail), value)
+                          : !set_field(record, key, value))
+                return fmt::format("\"{}\" cannot be {} in an event of kind {}", key, shown(value),
+                                   shown(*kind_found));
+        }
+        trace_.records.push_back(record);
+        trace_.add_details(seq, details_.view());
+        if (const auto text = line.find("text"); text != line.end()) {
+            const auto string = string_in(*text);
+            if (!string) return "\"text\" is not a string";
+            trace_.add_text(seq, *string);
+        }
+        const auto set = line.find("set");
+        return set == line.end() ? Problem() : facts(*set, seq);
+    }
+
+    // Returns false if the detail can't have this value.
+    bool add_detail(DetailKey key, const Json& value) {
+        const Names::DetailNames& names = names_.of(key);
+        std::optional<std::uint64_t> number;
+        switch (names.type) {
+            case DetailType::nodes:
+                return add_addresses(key, value);
+            case DetailType::groups:
+                for (const Json& group : value) {
+                    if (!add_addresses(key, group)) return false;
+                    details_.add(key, nobody.value);
+                }
+                return value.is_array();
+            case DetailType::flag:
+                if (value.is_boolean()) number = value.get<bool>() ? 1 : 0;
+                break;
+            case DetailType::node:
+                if (const auto address = address_in(value)) number = address->value;
+                break;
+            case DetailType::number:
+            case DetailType::word:
+                number = value_in(value, names.words);
+        }
+        if (number) details_.add(key, *number);
+        return number.has_value();
+    }
+
+    bool add_addresses(DetailKey key, const Json& list) {
+        for (const Json& name : list) {
+            const NodeId address = address_in(name).value_or(nobody);
+            if (address == nobody) return false;
+            details_.add(key, address.value);
+        }
+        return list.is_array();
+    }
+
+    // Returns false if there is no such field or it can't have this value.
+    bool set_field(Record& record, const std::string& key, const Json& value) const {
+        if (key == "kind" || key == "text" || key == "set") return true;  // read by event()
+        if (key == "node") return set_address(record.node, value);
+        if (key == "peer") return set_address(record.peer, value);
+        const Names::KindNames& names = names_.of(record.kind);
+        if (key == "seq") return set_number(record.seq, value);
+        if (key == "t") return set_number(record.time.us, value);
+        if (key == "cause") return set_number(record.cause, value);
+        if (key == "msg") return set_number(record.msg, value);
+        if (key == "term") return set_number(record.term, value);
+        if (key == "op") return set_number(record.op.value, value);
+        if (key == names.a.key) return set_number(record.a, value, names.a.words);
+        if (key == names.b.key) return set_number(record.b, value, names.b.words);
+        return key == names.label.key && set_number(record.label, value, names.label.words);
+    }
+
+    static bool set_address(NodeId& id, const Json& value) {
+        const std::optional<NodeId> address = address_in(value);
+        if (address) id = *address;
+        return address.has_value();
+    }
+
+    // Returns false if the value is no number, or too large for the field.
+    template <class Number>
+    static bool set_number(Number& field, const Json& value, const WordList* words = nullptr) {
+        const std::optional<std::uint64_t> number = value_in(value, words);
+        if (number) field = static_cast<Number>(*number);
+        return number == static_cast<std::uint64_t>(field);
+    }
+
+    Problem facts(const Json& set, Seq seq) {
+        constexpr const char* form = "\"set\" is a list of [\"n1\",\"field\",before,after]";
+        if (!set.is_array()) return form;
+        for (const Json& item : set) {
+            if (!item.is_array() || item.size() != 4) return form;
+            const auto entity = address_in(item[0]);
+            const auto field = value_in(item[1], &names_.fields());
+            if (!entity) return fmt::format("{} is not a node or client", shown(item[0]));
+            if (!field || *field > 255)
+                return fmt::format("{} is not a field of the schema", shown(item[1]));
+            const auto number = static_cast<std::uint8_t>(*field);
+            const WordList* const words = names_.values_of_field(number);
+            const auto before = value_in(item[2], words);
+            const auto after = value_in(item[3], words);
+            if (!before || !after)
+                return fmt::format("{} cannot be {}", shown(item[1]),
+                                   shown(before ? item[3] : item[2]));
+            trace_.facts.push_back({seq, *entity, number, *before, *after});
+        }
+        return {};
+    }
+
+    Trace& trace_;
+    Names names_;
+    DetailList details_;  // of the current line
+};
+
+// Splits a text into lines, and skips blank ones.
+class Lines {
+  public:
+    explicit Lines(std::string_view text) : rest_(text) {
+        if (rest_.starts_with("\xEF\xBB\xBF")) rest_.remove_prefix(3);
+    }
+
+    bool at_end() const { return rest_.find_first_not_of(blanks) == std::string_view::npos; }
+    int number() const { return number_; }  // of the line last returned, from 1
+    bool was_last_without_newline() const { return is_unfinished_; }
+    // REQUIRES: !at_end().
+    std::string_view next() {
+        const std::string_view blank = rest_.substr(0, rest_.find_first_not_of(blanks));
+        number_ += 1 + static_cast<int>(std::count(blank.begin(), blank.end(), '\n'));
+        rest_.remove_prefix(blank.size());
+        const std::size_t end = rest_.find('\n');
+        is_unfinished_ = end == std::string_view::npos;
+        const std::string_view line = rest_.substr(0, end);
+        rest_ = is_unfinished_ ? std::string_view() : rest_.substr(end + 1);
+        return line;
+    }
+
+  private:
+    static constexpr std::string_view blanks = " \t\r\n";
+
+    std::string_view rest_;
+    int number_ = 0;
+    bool is_unfinished_ = false;
+};
+
+}  // namespace
+
+Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
+    Lines lines(text);
+    const auto error = [&](std::string message) {
+        return Diagnostic{Place{file, lines.number(), 0, 1}, std::move(message), {}};
+    };
+    if (lines.at_end()) return error("the file is empty");
+    const std::string_view first = lines.next();
+    Result<TraceHeader> header = read_header(first, Place{file, 1, 0, 1});
+    if (!header) {
+        if (lines.was_last_without_newline() && first.size() <= longest_trace_line &&
+            first.starts_with("{\"format\":\"whitewater-trace\""))
+            return error("the trace is cut off in the middle of its header");
+        return header.errors();
+    }
+    Trace trace = std::move(header.value().trace);
+    constexpr std::size_t shortest_line = 20;
+    trace.records.reserve(
+        std::min<std::size_t>(header.value().events, text.size() / shortest_line));
+    LineReader reader(trace);
+    while (!lines.at_end()) {
+        const std::string_view line = lines.next();
+        if (line.size() > longest_trace_line) return error(beyond_trace_limit("64 MiB in a line"));
+        const Json json = Json::parse(line, nullptr, false);
+        if (json.is_discarded())
+            return error(lines.was_last_without_newline()
+                             ? "the trace is cut off in the middle of this line"
+                             : "this line is not JSON");
+        if (Problem problem = reader.read(json); !problem.empty()) return error(problem);
+    }
+    const TraceHeader& claims = header.value();
+    for (const auto& [what, claimed, found] :
+         {std::tuple("events", claims.events, trace.records.size()),
+          std::tuple("facts", claims.facts, trace.facts.size()),
+          std::tuple("texts", claims.texts, trace.texts.size())})
+        if (claimed != found)
+            return error(
+                fmt::format("the header says {} {}, but the file ends after {}: it is cut off",
+                            claimed, what, found));
+    if (const auto broken = violated_in_file(trace))
+        return Diagnostic{Place{file, 0, 0, 1}, *broken, {}};
+    if (claims.format < trace_format_version) upgrade(trace);
+    return trace;
 }
 
 }  // namespace whitewater::sim

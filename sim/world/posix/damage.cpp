@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/disk/file_system/file_record.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "sim/world/world_state.hpp"
@@ -82,13 +82,15 @@ std::uint64_t size_of_data(const FileTree::File& file) {
 }
 
 // Returns the files that the fault can damage now. The newest comes last.
-std::vector<DamageTarget> targets_of(const OwnFiles& disk, const DiskRots& rot,
+std::vector<DamageTarget> targets_of(const OwnFiles& disk, const MachineFault& damage,
                                      const CheckedFiles& checked) {
-    if (rot.flips_a_bit()) return targets_of_flip(disk, rot, checked);
+    if (const auto* rot = std::get_if<DiskRots>(&damage))
+        return targets_of_flip(disk, *rot, checked);
+    const auto& loss = std::get<DiskLoses>(damage);
     const FileTree& files = disk.record.files();
     std::vector<DamageTarget> targets;
-    for (const FileTree::PathEntry& file : files_matching(files, {rot.files.c_str()}))
-        if (rot.area == Area::file || size_of_data(*files.find(file.number)) > 0)
+    for (const FileTree::PathEntry& file : files_matching(files, {loss.files.c_str()}))
+        if (loss.part == DiskLoses::Part::file || size_of_data(*files.find(file.number)) > 0)
             targets.push_back({file});
     return targets;
 }
@@ -130,12 +132,14 @@ DrawnDamage draw_lost_end(const FileTree::PathEntry& file, std::uint64_t size,
             file.path};
 }
 
-DrawnDamage draw_damage(const DiskRots& rot, const std::vector<DamageTarget>& targets,
+DrawnDamage draw_damage(const MachineFault& damage, const std::vector<DamageTarget>& targets,
                         const FileTree& files, Key key) {
-    if (rot.flips_a_bit()) return draw_flip(targets, files, key);
+    const auto* loss = std::get_if<DiskLoses>(&damage);
+    if (loss == nullptr) return draw_flip(targets, files, key);
     const FileTree::PathEntry& newest = targets.back().file;
     const FileTree::File& file = *files.find(newest.number);
-    if (rot.area == Area::end) return draw_lost_end(newest, size_of_data(file), rot.bytes, key);
+    if (loss->part == DiskLoses::Part::end)
+        return draw_lost_end(newest, size_of_data(file), loss->bytes, key);
     const auto name = std::find_if(file.links.begin(), file.links.end(), [&](const FileName& link) {
         return files.path_of(link) == newest.path;
     });
@@ -158,8 +162,8 @@ std::string existing_files(const FileTree& files) {
 
 }  // namespace
 
-bool World::State::can_damage(const Host& host, const DiskRots& rot) const {
-    return !targets_of(*host.files, rot, settings.checked_files).empty();
+bool World::State::can_damage(const Host& host, const MachineFault& damage) const {
+    return !targets_of(*host.files, damage, settings.checked_files).empty();
 }
 
 // Does the damage that waits for this machine, which is down. The page cache is written back with
@@ -175,7 +179,7 @@ void World::State::damage_files(Host& host) {
         drawn.event.node = id;
         const CausedBy fault(cause, pending.on);
         const Seq event = record(Record(drawn.event), {}, drawn.path);
-        if (!pending.fault.flips_a_bit()) {
+        if (std::holds_alternative<DiskLoses>(pending.fault)) {
             disk.history.change(drawn.change, event, disk.record.files());
             ++disk.cuts;
         }
@@ -187,16 +191,17 @@ void World::State::damage_files(Host& host) {
     }
 }
 
-std::string World::why_undamaged(NodeId id, const DiskRots& rot) const {
+std::string World::why_undamaged(NodeId id, const MachineFault& damage) const {
     const Host& host = state_->host(id);
     if (!host.files) return {};
     const std::string name = name_of(id);
-    if (state_->can_damage(host, rot))
+    if (state_->can_damage(host, damage))
         return name + " didn't go down while it had such a file; add 'crash' and 'restart'";
     const std::string files = existing_files(host.files->record.files());
-    if (!rot.flips_a_bit())
+    if (const auto* loss = std::get_if<DiskLoses>(&damage))
         return fmt::format("{} had no such file{}; {}", name,
-                           rot.area == Area::end ? " with data" : "", files);
+                           loss->part == DiskLoses::Part::end ? " with data" : "", files);
+    const auto& rot = std::get<DiskRots>(damage);
     const CheckedFiles& checked = state_->settings.checked_files;
     if (!checked.contains(rot.area)) return "the adapter declares no checked files of that kind";
     const std::string patterns = printable(fmt::to_string(fmt::join(checked.at(rot.area), " ")));

@@ -7,8 +7,8 @@
 
 #include "kv/linearizability/blocks/blocks.hpp"
 #include "kv/linearizability/checker.hpp"
-#include "kv/linearizability/search/bystanders.hpp"
-#include "kv/linearizability/search/maybes.hpp"
+#include "kv/linearizability/search/lookahead.hpp"
+#include "kv/linearizability/search/search.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/core_by_blocks.hpp"
 #include "tests/kv/linearizability/intervals.hpp"

@@ -1,5 +1,5 @@
 // Tests mismatches that fit into no gap of the first order that is found, but into another order.
-#include "kv/linearizability/search/insertion.hpp"
+#include "kv/linearizability/search/search.hpp"
 
 #include <gtest/gtest.h>
 

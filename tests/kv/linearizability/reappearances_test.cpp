@@ -1,5 +1,5 @@
 // Tests the sentences about values that came back more often than they were written.
-#include "kv/linearizability/explain/reappearances.hpp"
+#include "kv/linearizability/explain/sentence.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "raft/guest/bookkeeping/save_record.hpp"
+#include "raft/guest/bookkeeping/disk_contents.hpp"
 
 namespace whitewater::raft::guest {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/advice/run_meter.hpp"
+#include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios::designs_test {
 namespace {

@@ -1,4 +1,4 @@
-// Copies of the claims of circumstances.hpp with one field changed each.
+// Copies of the claims about circumstances, with one field changed each.
 #pragma once
 
 #include "tests/scenarios/explain/changed_claims.hpp"

@@ -1,17 +1,16 @@
 // Explanations of the recorded runs: their text, and that wrong claims are refuted.
 #include "scenarios/explain/explanation.hpp"
 
-#include <gtest/gtest.h>
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <gtest/gtest.h>
 
 #include <set>
 
-#include "scenarios/explain/verify/claim_checker.hpp"
+#include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/claims/words.hpp"
-#include "kv/cluster/observers/offline.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 #include "sim/trace/files/file.hpp"
 #include "tests/scenarios/explain/changed_circumstances.hpp"
 #include "tests/scenarios/explain/changed_claims.hpp"

@@ -3,11 +3,10 @@
 
 #include <set>
 
-#include "scenarios/explain/stalls/decisions.hpp"
-#include "scenarios/explain/builder/parts.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "scenarios/explain/verify/statements.hpp"
+#include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/guest_log.hpp"
+#include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 #include "tests/scenarios/explain/changed_circumstances.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"

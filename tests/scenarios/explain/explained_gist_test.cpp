@@ -4,9 +4,9 @@
 #include "scenarios/explain/gist.hpp"
 #include "scenarios/explain/guest_log.hpp"
 #include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/report/result/loss.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 

@@ -4,13 +4,12 @@
 #include <filesystem>
 #include <fstream>
 
-#include "scenarios/explain/claims/requests.hpp"
 #include "kv/cluster/observers/offline.hpp"
+#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/verdict/subcase.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"

@@ -6,9 +6,9 @@
 #include <regex>
 #include <vector>
 
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "scenarios/explain/claims/words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/claims/words.hpp"
+#include "scenarios/explain/verify/claim_checker.hpp"
 #include "tests/scenarios/explain/changed_claims.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"

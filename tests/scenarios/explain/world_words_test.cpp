@@ -3,8 +3,8 @@
 
 #include "kv/cluster/observers/offline.hpp"
 #include "scenarios/language/lint/warnings.hpp"
-#include "scenarios/verdict/void_checks.hpp"
 #include "scenarios/run/observers/forgetful_starts.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 

@@ -12,8 +12,7 @@ TEST(FaultRows, OfMachinesAreReadAsTheyArePrinted) {
         auto* fault = std::get_if<MachineFault>(&what);
         if (fault == nullptr) continue;
         // `loses` has no default for its files.
-        if (auto* rot = std::get_if<DiskRots>(fault); rot != nullptr && !rot->flips_a_bit())
-            rot->files = FilePattern("*.log");
+        if (auto* loss = std::get_if<DiskLoses>(fault)) loss->files = FilePattern("*.log");
         const std::string step = to_text(*fault, "n1");
         const Result<Scenario> scenario = parse(step + "\n", "row");
         ASSERT_TRUE(scenario) << step;

@@ -1,7 +1,7 @@
 // The canonical form of a scenario: aligned columns and preserved comments.
 #include <gtest/gtest.h>
 
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/scenarios/language/samples.hpp"
 #include "tests/support/project_file.hpp"

@@ -1,7 +1,7 @@
 // Generates random conditions, operations, steps, and whole scenarios.
 #include "tests/scenarios/language/generate_scenario.hpp"
 
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"

@@ -1,9 +1,8 @@
 // Generates random setups, comments, and selectors.
-#include "tests/scenarios/language/generator.hpp"
-
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "tests/scenarios/language/generator.hpp"
 
 namespace whitewater::scenarios::random {
 

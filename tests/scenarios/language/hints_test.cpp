@@ -1,4 +1,5 @@
-// The examples and the corrections that errors show. tests/tools/whitewater/newcomer tests their wording.
+// The examples and the corrections that errors show. tests/tools/whitewater/newcomer tests their
+// wording.
 #include "scenarios/language/hints/hints.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // Hints for people who try words from elsewhere.
 #include <gtest/gtest.h>
 
-#include "scenarios/language/parse/other_words.hpp"
+#include "scenarios/language/parse/suggest.hpp"
 #include "tests/scenarios/language/reading.hpp"
 
 namespace whitewater::scenarios::other_words_test {

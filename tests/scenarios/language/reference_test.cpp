@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "scenarios/language/profiles.hpp"
+#include "scenarios/language/chaos.hpp"
 #include "scenarios/language/vocabulary.hpp"
 #include "tests/scenarios/language/reading.hpp"
 #include "tests/support/project_file.hpp"

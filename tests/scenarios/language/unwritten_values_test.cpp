@@ -1,5 +1,5 @@
 // Conditions about values that no operation writes are likely typos.
-#include "scenarios/language/lint/unwritten_values.hpp"
+#include "scenarios/language/lint/warnings.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "scenarios/verdict/void_checks.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::administration_test {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/run/setup/overrides.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios {

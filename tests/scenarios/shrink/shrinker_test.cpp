@@ -5,9 +5,9 @@
 
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/draft.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"
-#include "scenarios/shrink/simpler.hpp"
 #include "scenarios/swarm/chain.hpp"
 #include "tests/scenarios/adapters/declared.hpp"
 #include "tests/support/project_file.hpp"

@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/shrink/convincing.hpp"
+#include "scenarios/shrink/draft.hpp"
 #include "scenarios/shrink/plain_steps.hpp"
-#include "scenarios/shrink/simpler.hpp"
 #include "tests/scenarios/adapters/toy_store.hpp"
 
 namespace whitewater::scenarios::store_steps_test {

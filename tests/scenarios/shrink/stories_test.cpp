@@ -7,8 +7,8 @@
 #include <set>
 #include <tuple>
 
-#include "scenarios/explain/explanation.hpp"
 #include "kv/cluster/observers/offline.hpp"
+#include "scenarios/explain/explanation.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrunk_text.hpp"

@@ -4,11 +4,11 @@
 
 #include <deque>
 
-#include "scenarios/triage/causes/event_keeper.hpp"
+#include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/triage/causes/grouping.hpp"
+#include "scenarios/triage/causes/ingredients.hpp"
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/shrink/local_executor.hpp"
 
 namespace whitewater::scenarios::cause_test {
 namespace {

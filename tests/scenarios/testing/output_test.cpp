@@ -4,8 +4,8 @@
 #include <cstdlib>
 
 #include "scenarios/report/saved_explanation.hpp"
+#include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/rapidcheck.hpp"
-#include "scenarios/testing/shrink_progress.hpp"
 #include "tests/scenarios/testing/reports.hpp"
 
 namespace whitewater::testing::output_test {

@@ -5,10 +5,10 @@
 #include <string>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "tests/scenarios/verdict/altered_raft.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "tests/scenarios/run/play.hpp"
+#include "tests/scenarios/verdict/altered_raft.hpp"
 
 namespace whitewater::scenarios::consequences_test {
 namespace {

@@ -30,6 +30,15 @@ bool has(const RunResult& result, std::string_view id) {
                        [id](const Finding& finding) { return finding.id == id; });
 }
 
+TEST(OldSignature, OfAFailedCheckNamesTheFileOfEarlierReleases) {
+    const auto signature_in = [](const char* file) {
+        return finding_of(CheckFailure(file, 1, "", "a < b"), Verdict::safety).signature;
+    };
+    EXPECT_EQ(signature_in("raft/core/log.cpp"), "invariant:raft/log.cpp");
+    EXPECT_EQ(signature_in("raft/server/server.cpp"), "invariant:raft/server.cpp");
+    EXPECT_EQ(signature_in("raft/storage/storage.cpp"), "invariant:raft/storage/storage.cpp");
+}
+
 // tests/stored/check_ids pins the IDs without a hash.
 TEST(FindingId, OfAStepOrAConditionNeverChanges) {
     EXPECT_EQ(first_finding("expect leaders = 2\n").id, "expect.step_f09fb48f");

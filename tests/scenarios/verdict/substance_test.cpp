@@ -6,8 +6,8 @@
 #include <string>
 #include <variant>
 
-#include "tests/scenarios/verdict/altered_raft.hpp"
 #include "tests/scenarios/run/play.hpp"
+#include "tests/scenarios/verdict/altered_raft.hpp"
 
 namespace whitewater::scenarios::substance_test {
 namespace {

@@ -59,7 +59,8 @@ TEST(ProjectPath, RemovesOnlyTheFolderOfTheProject) {
     const std::string here = __FILE__;  // a compiler cache may have made it relative
     const std::string root = here.substr(0, here.rfind("tests/sim/base/check_test.cpp"));
     EXPECT_EQ(project_path((root + "raft/core/log.cpp").c_str()), "raft/core/log.cpp");
-    EXPECT_EQ(project_path((root + "tests/raft/core/log_test.cpp").c_str()), "tests/raft/core/log_test.cpp");
+    EXPECT_EQ(project_path((root + "tests/raft/core/log_test.cpp").c_str()),
+              "tests/raft/core/log_test.cpp");
     EXPECT_EQ(project_path("../../raft/core/log.cpp"), "raft/core/log.cpp");
     EXPECT_EQ(project_path("/usr/include/sim/other.hpp"), "/usr/include/sim/other.hpp");
 }

@@ -1,5 +1,5 @@
 // Tests that printed text can't control the terminal.
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 #include <gtest/gtest.h>
 

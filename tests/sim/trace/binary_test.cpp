@@ -4,8 +4,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "sim/trace/files/chunk.hpp"
 #include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/chunk.hpp"
 #include "sim/trace/files/json.hpp"
 #include "sim/trace/files/parts.hpp"
 #include "tests/sim/trace/samples.hpp"

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/trace/deflate/deflate.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/binary_layout.hpp"
-#include "sim/trace/deflate/deflate.hpp"
 #include "sim/trace/files/file.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/json.hpp"

@@ -93,7 +93,7 @@ TEST(OldFindings, NameTheWrongAnswer) {
 }
 
 TEST(OldFindings, HaveAnIdWithoutAPath) {
-    for (const auto& [name, id] : {std::pair{"invariant:raft/core/log.cpp", "invariant"},
+    for (const auto& [name, id] : {std::pair{"invariant:raft/log.cpp", "invariant"},
                                    {"audit:timer", "audit_timer"},
                                    {"impossible log", "impossible_log"}}) {
         Trace trace;

@@ -4,10 +4,10 @@
 
 #include "sim/base/text.hpp"
 #include "sim/trace/deflate/deflate.hpp"
+#include "sim/trace/files/columns.hpp"
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
-#include "sim/trace/files/numbers.hpp"
 #include "tests/sim/trace/samples.hpp"
 
 namespace whitewater::sim::parts_test {

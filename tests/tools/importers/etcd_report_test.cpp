@@ -2,8 +2,8 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/checker.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::etcd_report_test {
 namespace {

@@ -6,8 +6,8 @@
 #include <optional>
 
 #include "sim/base/check.hpp"
-#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -7,9 +7,9 @@
 #include <map>
 #include <sstream>
 
-#include "tools/importers/histories/store_history.hpp"
 #include "sim/base/check.hpp"
 #include "tests/support/project_file.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/checker.hpp"
-#include "tools/importers/histories/store_history.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::order_of_events_test {
 namespace {

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "tests/tools/importers/known_logs.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tests/tools/importers/known_logs.hpp"
 
 namespace whitewater::linearizability::recorded_test {
 namespace {

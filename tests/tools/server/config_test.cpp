@@ -5,7 +5,7 @@
 
 #include "tests/support/project_file.hpp"
 #include "tests/tools/server/scratch_folder.hpp"
-#include "tools/server/snapshot_schedule.hpp"
+#include "tools/server/member.hpp"
 
 namespace whitewater::server::config_test {
 namespace {

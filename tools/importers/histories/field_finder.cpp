@@ -5,7 +5,7 @@
 
 #include <charconv>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::linearizability {
 namespace {

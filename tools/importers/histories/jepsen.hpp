@@ -1,6 +1,7 @@
-// Interprets the parts of a Jepsen event that are the same in EDN, JSON, and log files.
+// Interprets the events of Jepsen's histories, in EDN, JSON, and the lines of its logs.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string_view>
 
@@ -30,5 +31,19 @@ bool is_transaction(const Datum& value);
 // Rewrites the variants that tools similar to Jepsen write into Jepsen's own form: a cas with [key
 // expected new], a read or write whose value is a transaction, and [:r key] without its nil.
 void normalize_operations(Log& log);
+
+// Finds the operation in a line of Jepsen's history.txt, its jepsen.log, or its console.
+
+// Returns where the process begins in a line such as one of these, or nullopt if it has no
+// operation.
+//
+//     0 :invoke :read nil
+//     INFO  jepsen.util - 0 :invoke :read nil
+//     INFO [2026-01-02 10:00:00,001] jepsen worker 0 - jepsen.util 0 :invoke :read nil
+//     2026-01-02 10:00:00,001{GMT} INFO [jepsen worker 0] jepsen.print: 0 :invoke :read nil
+std::optional<std::size_t> start_of_operation(std::string_view written);
+
+// Returns true if some line of the text is a Jepsen operation with :invoke.
+bool has_logged_call(std::string_view written);
 
 }  // namespace whitewater::linearizability

@@ -1,13 +1,16 @@
-// Matches each end with its call.
+// Matches each end with its call, by its ID or by its process.
 #include "tools/importers/histories/log_builder.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <charconv>
+#include <optional>
+#include <set>
 #include <utility>
 
-#include "kv/linearizability/recorded/characters.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
+#include "sim/base/hash.hpp"
 #include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
@@ -307,6 +310,108 @@ std::int64_t LogBuilder::microseconds(const LoggedEvent& event) const {
 std::string_view LogBuilder::time_text(const LoggedEvent& event) const {
     if (log_.format == Format::json_lines || event.time % 1'000 == 0) return event.time_text;
     return log_.store->keep(fmt::to_string(event.time) + "ns");
+}
+
+// Keeps IDs in a sorted list or, if they are not ascending numbers, in a hash table.
+
+namespace {
+
+// Returns the number that is written as `id`. Returns nullopt if several IDs could mean the same
+// number, such as 7 and 07.
+std::optional<std::uint64_t> number_of(std::string_view id) {
+    constexpr std::size_t max_digits = 18;
+    const bool has_leading_zero = id.size() > 1 && id[0] == '0';
+    if (id.empty() || id.size() > max_digits || has_leading_zero) return std::nullopt;
+    std::uint64_t number = 0;
+    for (const char c : id) {
+        if (!is_digit(c)) return std::nullopt;
+        number = 10 * number + static_cast<std::uint64_t>(c - '0');
+    }
+    return number;
+}
+
+}  // namespace
+
+std::optional<std::uint32_t> IdIndex::find(std::string_view id,
+                                           const std::vector<Logged>& operations) const {
+    if (table_.size() > 0) {
+        const std::uint32_t found = table_.find(
+            hash_text(id), [&](std::uint32_t index) { return operations[index].id == id; });
+        return found == ProbeTable::absent ? std::nullopt : std::optional(found);
+    }
+    const std::optional<std::uint64_t> number = number_of(id);
+    if (!number || list_.empty() || *number > list_.back().number) return std::nullopt;
+    std::size_t count = 1;  // of the latest IDs that are searched
+    while (count < list_.size() && list_[list_.size() - count].number > *number) count *= 2;
+    count = std::min(count, list_.size());
+    const auto at = std::lower_bound(
+        list_.end() - static_cast<std::ptrdiff_t>(count), list_.end(), *number,
+        [](const Numbered& each, std::uint64_t wanted) { return each.number < wanted; });
+    return at->number == *number ? std::optional(at->index) : std::nullopt;
+}
+
+void IdIndex::add(std::string_view id, const std::vector<Logged>& operations) {
+    const auto index = static_cast<std::uint32_t>(operations.size());
+    const std::optional<std::uint64_t> number = number_of(id);
+    const bool is_greatest = number && (list_.empty() || *number > list_.back().number);
+    if (is_greatest && table_.size() == 0) return list_.push_back({*number, index});
+    for (const Numbered& each : list_)
+        table_.insert(hash_text(operations[each.index].id), each.index);
+    list_ = {};
+    table_.insert(hash_text(id), index);
+}
+
+// Maps the names of processes to numbers and back.
+
+namespace {
+
+std::optional<std::uint32_t> number_at_end(std::string_view name) {
+    name.remove_prefix(name.find_last_not_of("0123456789") + 1);
+    std::uint32_t number = 0;
+    const bool fits =
+        std::from_chars(name.data(), name.data() + name.size(), number).ec == std::errc();
+    return fits && number <= max_process ? std::optional(number) : std::nullopt;
+}
+
+}  // namespace
+
+std::uint32_t ProcessNames::number_of(std::string_view name) {
+    if (const auto known = numbers_.find(name); known != numbers_.end()) return known->second;
+    names_.emplace_back(name);
+    return numbers_[names_.back()] = max_process + static_cast<std::uint32_t>(names_.size());
+}
+
+std::string ProcessNames::name_of(std::uint32_t process) const {
+    return process <= max_process ? std::to_string(process) : names_[process - max_process - 1];
+}
+
+// Replaces the provisional numbers of named processes, which are above max_process, with small ones
+// for the output. "client-7" gets 7 if that is free, and any other name gets the lowest free
+// number.
+void ProcessNames::renumber(Log& log) const {
+    if (names_.empty()) return;
+    std::set<std::uint32_t> used_numbers;
+    for (const Logged& operation : log.operations) used_numbers.insert(operation.process);
+    // First give each name the number at its end, so that no name without one takes that number.
+    // `small_numbers` is indexed like `names_`.
+    std::vector<std::optional<std::uint32_t>> small_numbers;
+    for (const std::string& name : names_) {
+        const std::optional<std::uint32_t> wanted = number_at_end(name);
+        small_numbers.push_back(wanted && used_numbers.insert(*wanted).second ? wanted
+                                                                              : std::nullopt);
+    }
+    std::uint32_t next_free = 1;
+    for (Logged& operation : log.operations) {
+        if (operation.process <= max_process) continue;
+        const std::size_t index = operation.process - max_process - 1;
+        std::optional<std::uint32_t>& small_number = small_numbers[index];
+        if (!small_number) {
+            while (!used_numbers.insert(next_free).second) ++next_free;
+            small_number = next_free;
+        }
+        operation.process = *small_number;
+        log.process_names.try_emplace(operation.process, names_[index]);
+    }
 }
 
 }  // namespace whitewater::linearizability

@@ -1,17 +1,70 @@
 // Combines calls and ends into operations, for each format.
 #pragma once
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "tools/importers/histories/id_index.hpp"
-#include "tools/importers/histories/other_fields.hpp"
+#include "kv/linearizability/history/probe_table.hpp"
 #include "kv/linearizability/recorded/log.hpp"
-#include "tools/importers/histories/process_names.hpp"
+#include "tools/importers/histories/other_fields.hpp"
 
 namespace whitewater::linearizability {
+
+// Finds the operation with a given ID.
+
+// Most files number their operations in the order of the calls. As long as each ID is a greater
+// number than the one before, a new ID needs no search, and a recent one is found near the end. The
+// first other ID turns the list into a hash table.
+class IdIndex {
+  public:
+    // Returns the index of the operation with this ID.
+    std::optional<std::uint32_t> find(std::string_view id,
+                                      const std::vector<Logged>& operations) const;
+
+    // Adds the operation that comes next in `operations`.
+    //
+    // REQUIRES: find(id, operations) returns nullopt.
+    void add(std::string_view id, const std::vector<Logged>& operations);
+
+  private:
+    struct Numbered {
+        std::uint64_t number;
+        std::uint32_t index;
+    };
+
+    std::vector<Numbered> list_;  // ascending; empty once there is a table
+    ProbeTable table_;
+};
+
+// Gives numbers to the processes that a file doesn't call by a small number.
+
+// The highest process number that is taken from a file as it is.
+inline constexpr std::uint32_t max_process = 1'000'000'000;
+
+// Numbers the processes that have names, such as "client-a". A later line may use any small number
+// for another process. So a name first gets a number above max_process, and renumber() gives it a
+// small one at the end.
+class ProcessNames {
+  public:
+    // Returns the number of the process with this name, and assigns one if the name is new.
+    std::uint32_t number_of(std::string_view name);
+    bool contains(std::string_view name) const { return numbers_.contains(name); }
+
+    // Returns what the file calls the process.
+    std::string name_of(std::uint32_t process) const;
+
+    // Gives each named process of the log a free small number, which is 7 for "client-7" if
+    // possible, and fills Log::process_names.
+    void renumber(Log& log) const;
+
+  private:
+    std::map<std::string, std::uint32_t, std::less<>> numbers_;
+    std::vector<std::string> names_;  // by number, from max_process + 1 on
+};
 
 // One event of a file. What it refers to must outlive the log, or belong to the log's store.
 struct LoggedEvent {

@@ -1,9 +1,9 @@
 // Scans a line field by field, and gives up on everything that needs a closer look.
-#include "tools/importers/histories/plain_event.hpp"
+#include "tools/importers/histories/formats.hpp"
 
 #include <array>
 
-#include "kv/linearizability/recorded/characters.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 
 namespace whitewater::linearizability {
 namespace {

@@ -6,7 +6,6 @@
 
 #include "tools/importers/histories/formats.hpp"
 #include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/histories/plain_event.hpp"
 #include "tools/importers/histories/records.hpp"
 
 namespace whitewater::linearizability {

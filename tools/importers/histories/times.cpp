@@ -6,7 +6,7 @@
 #include <chrono>
 #include <string>
 
-#include "kv/linearizability/recorded/characters.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 #include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {

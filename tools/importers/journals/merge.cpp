@@ -3,14 +3,234 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <string>
+#include <vector>
 
+#include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "kv/store/transaction_requests.hpp"
+#include "sim/faults/fault.hpp"
+#include "sim/faults/kinds.hpp"
+#include "sim/trace/fault_events.hpp"
 #include "sim/trace/files/invariants.hpp"
-#include "tools/importers/journals/translator.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::tools {
 
 namespace {
+
+// Turns the events of journals, once they are in order, into the events of a trace.
+
+// Gives the clients the names c1 to c63, and their transactions the words of a history.
+class JournalTranslator {
+  public:
+    // `trace` must outlive the translator.
+    explicit JournalTranslator(sim::Trace& trace) : collector_(trace) {
+        timeline_.recorder.attach(&collector_);
+    }
+
+    // Call this for each transaction first. A history has only requests for one key. If another
+    // kind of transaction can change a key, all requests for that key must be left out, or their
+    // answers could look wrong.
+    void preview(std::string_view transaction);
+    std::uint64_t operations_left_out() const { return left_out_; }
+
+    // Adds an event of `server`, whose time, cause, and `msg` are already those of the trace.
+    // Returns its number; 0 if it was left out.
+    sim::Seq add(NodeId server, sim::Record event, std::string_view text, sim::Details details);
+    // Adds a fact to the last event.
+    void set(NodeId server, std::uint8_t field, std::uint64_t value);
+    // Records that the message of the event `sent` never arrived.
+    void lose(const sim::Record& sent);
+    // Records that the program of a server has ended, and with it the operations of its clients.
+    void end_program(NodeId server);
+
+    std::uint64_t fingerprint() const { return timeline_.recorder.fingerprint(); }
+
+  private:
+    struct Operation {
+        NodeId server;
+        NodeId client;
+        kv::Request request;
+    };
+
+    NodeId renamed(NodeId address);
+    bool is_judged(const std::string& key) const;
+    sim::Seq add_call(NodeId server, sim::Record event, std::string_view text);
+    sim::Seq add_result(sim::Record event, std::string_view text);
+    sim::Seq add_partition(const std::vector<NodeSet>& groups);
+    sim::Seq add_fault(const sim::Fault& fault);
+    sim::Seq add_boot(NodeId server);
+    sim::Seq add_crash(NodeId server);
+
+    sim::Collector collector_;
+    sim::Timeline timeline_;
+    std::map<NodeId, NodeId> clients_;  // by their addresses in the journals
+    std::map<OperationId, Operation> open_;
+    std::set<std::string> unjudged_keys_;
+    std::set<std::pair<std::string, std::string>> unjudged_ranges_;
+    std::uint64_t left_out_ = 0;
+    std::map<NodeId, std::map<std::uint8_t, std::uint64_t>> fields_;
+    std::map<NodeId, std::uint64_t> boots_;
+    NodeSet up_;
+    std::vector<NodeSet> partition_;  // its groups; empty: there is none
+    std::uint64_t partition_ordinal_ = 0;
+    std::uint64_t faults_ = 0;
+};
+
+using kv::Field;
+using kv::TraceKind;
+
+std::optional<kv::Request> request_in(std::string_view text) {
+    const std::optional<kv::Transaction> transaction = kv::decode_transaction(text);
+    return transaction ? kv::as_request(*transaction) : std::nullopt;
+}
+
+void JournalTranslator::preview(std::string_view transaction) {
+    const std::optional<kv::Transaction> decoded = kv::decode_transaction(transaction);
+    if (!decoded || kv::as_request(*decoded)) return;
+    for (const kv::KeyRange& range : kv::changed_by(*decoded)) {
+        if (range.end.empty())
+            unjudged_keys_.insert(range.key);
+        else
+            unjudged_ranges_.emplace(range.key, range.end);
+    }
+}
+
+bool JournalTranslator::is_judged(const std::string& key) const {
+    const auto has_it = [&key](const auto& range) {
+        return kv::KeyRange{range.first, range.second}.contains(key);
+    };
+    return !unjudged_keys_.contains(key) &&
+           std::none_of(unjudged_ranges_.begin(), unjudged_ranges_.end(), has_it);
+}
+
+// If there are more than 63 clients, several share a name.
+NodeId JournalTranslator::renamed(NodeId address) {
+    if (address == nobody || is_node(address)) return address;
+    const auto ordinal = static_cast<std::uint32_t>(clients_.size() % max_clients + 1);
+    return clients_.try_emplace(address, client(ordinal)).first->second;
+}
+
+sim::Seq JournalTranslator::add(NodeId server, sim::Record event, std::string_view text,
+                                sim::Details details) {
+    timeline_.now = event.time;
+    timeline_.cause = event.cause;
+    event.node = renamed(event.node);
+    event.peer = renamed(event.peer);
+    if (has_kind(event, TraceKind::invoke)) return add_call(server, event, text);
+    if (has_kind(event, TraceKind::result)) return add_result(event, text);
+    if (event.kind == sim::Kind::fault_on)
+        return add_partition(details.groups(sim::DetailKey::groups));
+    if (event.kind == sim::Kind::boot) return add_boot(server);
+    if (event.kind == sim::Kind::crash) return add_crash(server);
+    if (event.kind == sim::Kind::send) event.msg = timeline_.recorder.last() + 1;
+    return timeline_.record(std::move(event), details, text);
+}
+
+void JournalTranslator::set(NodeId server, std::uint8_t field, std::uint64_t value) {
+    timeline_.recorder.fact(server, field, std::exchange(fields_[server][field], value), value);
+}
+
+void JournalTranslator::lose(const sim::Record& sent) {
+    const NodeSet side = partition_.empty() ? NodeSet() : partition_.front();
+    const bool are_servers = is_node(sent.node) && is_node(sent.peer);
+    sim::DropCause why = sim::DropCause::loss;
+    if (is_node(sent.peer) && !up_.contains(sent.peer)) why = sim::DropCause::down;
+    if (are_servers && side.contains(sent.node) != side.contains(sent.peer))
+        why = sim::DropCause::cut;
+    sim::Record drop = sent;
+    drop.kind = sim::Kind::drop;
+    drop.b = static_cast<std::uint64_t>(why);
+    timeline_.cause = sent.seq;
+    timeline_.record(std::move(drop));
+}
+
+// -- Clients --------------------------------------------------------------------------------------
+
+sim::Seq JournalTranslator::add_call(NodeId server, sim::Record event, std::string_view text) {
+    const std::optional<kv::Request> request = request_in(text);
+    if (!request || !is_judged(request->key)) {
+        ++left_out_;
+        return 0;
+    }
+    open_[event.op] = {server, event.node, *request};
+    event.label = static_cast<std::uint8_t>(request->kind);
+    return timeline_.record(std::move(event), kv::words_of(*request));
+}
+
+// In a journal, the label is the ending of the operation, and the text is its encoded answer.
+sim::Seq JournalTranslator::add_result(sim::Record event, std::string_view text) {
+    const auto operation = open_.extract(event.op);
+    if (operation.empty()) return 0;
+    const kv::Request& request = operation.mapped().request;
+    using Ending = kv::OperationResult::Ending;
+    kv::OperationResult result;
+    const bool is_refused = event.label == static_cast<std::uint8_t>(Ending::refused);
+    result.ending = is_refused ? Ending::refused : Ending::timed_out;
+    const std::optional<kv::Answer> answer = kv::decode_answer(text);
+    if (answer && answer->failure == kv::Failure::none) {
+        result.ending = Ending::answered;
+        result.response = kv::response_to(request, *answer);
+    }
+    event.label = static_cast<std::uint8_t>(kv::word_for(request.kind, result));
+    return timeline_.record(std::move(event), result.response.value.value_or(""));
+}
+
+// -- Faults ---------------------------------------------------------------------------------------
+
+// Each server reports the same partition, and its end as a fault without groups.
+sim::Seq JournalTranslator::add_partition(const std::vector<NodeSet>& groups) {
+    if (groups == partition_) return 0;
+    if (!partition_.empty())
+        sim::record_fault(timeline_, {.kind = sim::Kind::fault_off, .a = partition_ordinal_},
+                          sim::Partition{partition_});
+    partition_ = groups;
+    if (groups.empty()) return 0;
+    partition_ordinal_ = faults_ + 1;
+    return add_fault(sim::Partition{groups});
+}
+
+// The fault causes the events that follow.
+sim::Seq JournalTranslator::add_fault(const sim::Fault& fault) {
+    return timeline_.cause =
+               sim::record_fault(timeline_, {.kind = sim::Kind::fault_on, .a = ++faults_}, fault);
+}
+
+// A server that starts reports only the fields that are not 0.
+sim::Seq JournalTranslator::add_boot(NodeId server) {
+    up_.insert(server);
+    if (boots_[server] > 0) add_fault(sim::OnMachines{NodeSet::of(server), Restart{}});
+    const sim::Seq boot =
+        timeline_.record({.kind = sim::Kind::boot, .node = server, .a = ++boots_[server]});
+    for (const auto& field : fields_[server]) set(server, field.first, 0);
+    return boot;
+}
+
+sim::Seq JournalTranslator::add_crash(NodeId server) {
+    if (!up_.contains(server)) return 0;
+    up_.erase(server);
+    add_fault(sim::OnMachines{NodeSet::of(server), Crash{}});
+    const auto style = static_cast<std::uint8_t>(CrashStyle::any);
+    const sim::Seq crash =
+        timeline_.record({.kind = sim::Kind::crash, .label = style, .node = server});
+    for (const Field field : {Field::up, Field::role, Field::leader, Field::deadline})
+        set(server, static_cast<std::uint8_t>(field), 0);
+    return crash;
+}
+
+void JournalTranslator::end_program(NodeId server) {
+    timeline_.cause = 0;
+    timeline_.cause = add_crash(server);
+    std::vector<sim::Record> results;
+    for (const auto& [op, operation] : open_)
+        if (operation.server == server)
+            results.push_back({.kind = static_cast<sim::Kind>(TraceKind::result),
+                               .node = operation.client,
+                               .op = op});
+    for (const sim::Record& result : results) add_result(result, "");
+}
 
 // A journal while it is merged.
 struct Source {

@@ -1,14 +1,16 @@
-// Finds objects by their brackets, and tells server logs from other files.
+// Splits a server log into whole lines, and finds the records in them.
 #include "tools/importers/server_logs/lines.hpp"
 
 #include <algorithm>
+#include <charconv>
+#include <optional>
 
 #include "kv/linearizability/recorded/log.hpp"
-#include "tools/importers/histories/parse_data.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 #include "tools/importers/server_logs/libraries.hpp"
 #include "tools/importers/server_logs/names.hpp"
-#include "tools/importers/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -182,6 +184,243 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
             has_word(line, "invoke") || contains(line, "whitewater-trace"))
             if (is_of_other_format(linearizability::in_lower_case(line))) return false;
     return style_of_log(text, renamings) != LogStyle::none;
+}
+
+// Unwraps the lines of containers, and reads logfmt.
+
+using linearizability::Datum;
+
+namespace {
+
+// Returns the length of a value such as 2, "a b", 'a b', [a b], or Put { key: 1 } at the start of
+// the text. Returns npos if it is never closed.
+std::size_t length_of_value(std::string_view text) {
+    const bool is_quoted = text.starts_with('"') || text.starts_with('\'');
+    int depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const std::string_view character = text.substr(i, 1);
+        if (is_quoted) {
+            if (i > 0 && character[0] == text[0]) return i + 1;
+            i += character == "\\" ? 1 : 0;
+            continue;
+        }
+        // A space ends the value, except in Rust's `Put { key: 1 }`. So does a closing bracket that
+        // the value didn't open, as in raft{node=1}.
+        if (depth == 0 && contains(" \t\r)]}", character) && !text.substr(i).starts_with(" { "))
+            return i;
+        if (contains("([{", character)) ++depth;
+        if (contains(")]}", character)) --depth;
+    }
+    return is_quoted || depth > 0 ? std::string_view::npos : text.size();
+}
+
+struct LogfmtPairs {
+    std::vector<Datum> items;  // names and values in turn
+    bool is_damaged = false;   // true if a value may be incomplete
+};
+
+// Returns all pairs such as term=2 or msg="a b" among the line's words, and skips any other text.
+// Marks the result as damaged if a value may be incomplete, because half a value could cause a
+// wrong verdict.
+LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::DataStore& store) {
+    LogfmtPairs pairs;
+    // Rust's tracing puts the pairs of its spans first: raft{node=1 term=1}: event=leader term=2
+    const std::size_t end_of_spans = line.find("}: ") + 1;  // 0 if there are none
+    std::size_t value_end = 0;                              // of the last value
+    for (std::size_t equals = line.find('='); equals != std::string_view::npos;
+         equals = line.find('=', value_end)) {
+        std::size_t name_start = equals;
+        while (name_start > value_end && is_name_character(line[name_start - 1])) --name_start;
+        std::string_view name = line.substr(name_start, equals - name_start);
+        const std::size_t value_start = equals + 1;
+        if (value_start < end_of_spans) name = store.keep("span." + std::string(name));
+        const std::size_t length = length_of_value(line.substr(value_start));
+        if (length == std::string_view::npos) return {.items = pairs.items, .is_damaged = true};
+        value_end = value_start + length;
+        std::string_view word = line.substr(value_start, length);
+        // Drop single quotes, or else the separator in "term=2, index=5".
+        word = word.starts_with('\'') ? word.substr(1, length - 2)
+                                      : word.substr(0, word.find_last_not_of(",;") + 1);
+        Datum value = linearizability::datum_of_word(word, number, value_start + 1);
+        if (word.starts_with('"')) {
+            linearizability::DataParser parser(line, linearizability::Syntax::edn, store, number);
+            parser.skip(value_start);
+            pairs.is_damaged |= !parser.next(value);
+        } else if (linearizability::is_same_word(name, "data")) {
+            // In data=put x 1, the value goes on after a space. Comparing only "put" could hide
+            // that two entries differ, so a following word that is no pair counts as damage.
+            const std::string_view next =
+                line.substr(value_end, line.find(' ', value_end + 1) - value_end);
+            pairs.is_damaged |= next.size() > 1 && !contains(next, "=");
+        }
+        pairs.items.insert(pairs.items.end(),
+                           {linearizability::datum_of_word(name, number, name_start + 1), value});
+    }
+    return pairs;
+}
+
+}  // namespace
+
+// Removes a terminal's colors from a line, and turns non-breaking spaces into plain ones. Logs that
+// were copied from a terminal or a web page have both, which would hide their words from the
+// readers.
+std::string plain_log_text(std::string_view line) {
+    std::string plain;
+    // A color begins with the escape character, and ends with an m.
+    for (std::size_t color = line.find('\x1B'); color != std::string_view::npos;
+         color = line.find('\x1B')) {
+        plain += line.substr(0, color);
+        line.remove_prefix(std::min(line.find('m', color), line.size() - 1) + 1);
+    }
+    plain += line;
+    // A non-breaking space has two bytes. The second is only marked here, because removing one byte
+    // at a time would take quadratic time.
+    for (std::size_t space = plain.find("\u00A0"); space != std::string::npos;
+         space = plain.find("\u00A0", space))
+        plain.replace(space, 2, " \x1B");
+    std::erase(plain, '\x1B');
+    return plain;
+}
+
+// Passes each record in a line of a server's log to `take`, and returns true if one was an event.
+// It tries JSON objects first, and then logfmt. A record that is no event may wrap another line,
+// which is read in turn. Calls `damage` for text that looks like an event but can't be read,
+// because it could hide a violation.
+bool LineRecordReader::read(std::string_view line, int depth) {
+    bool has_event = false;
+    bool is_json = false;
+    LineObjectReader objects(line, number);
+    for (Datum object; objects.next(object);) {
+        if (objects.is_damaged()) damage();
+        // An object after an "=" may be only a value of logfmt, as in event=apply data={"k":1}.
+        is_json |= !contains(line.substr(0, static_cast<std::size_t>(object.column)), "=");
+        is_logfmt = false;
+        const bool is_event = take(object) || unwrap(object, depth);
+        if (!is_event && resembles_event(objects.text())) damage();
+        has_event |= is_event;
+    }
+    if (!has_event && !is_json && contains(line, "=") &&
+        (wants_any || may_have_event(line, renamings))) {
+        const std::string plain = plain_log_text(line);
+        linearizability::DataStore store;
+        const auto [items, is_damaged] = logfmt_pairs(plain, number, store);
+        const Datum map{Datum::Kind::map, number, 1, 0, {}, {items.data(), items.size()}};
+        is_logfmt = true;
+        has_event = take(map) || unwrap(map, depth);
+        if (is_damaged && (has_event || has_word(plain, "event="))) damage();
+        if (has_event) return true;
+    }
+    // This covers the text after the last object. An event in logfmt has returned above, so that a
+    // brace within one of its values doesn't count as damaged JSON.
+    if (objects.is_damaged()) damage();
+    return has_event;
+}
+
+// Looks for a log line within any string of the record, and reads it. Docker, journald, and others
+// wrap each line in JSON, each under another key.
+bool LineRecordReader::unwrap(const Datum& value, int depth) {
+    constexpr int most_wrappers = 3;
+    constexpr std::size_t shortest_event = 10;
+    for (const Datum& item : value.items) {
+        const std::string_view text = item.text;
+        if (!item.items.empty() && unwrap(item, depth)) return true;
+        if (text.size() >= shortest_event && depth < most_wrappers &&
+            (contains(text, "{") || contains(text, "=")) && may_have_event(text, renamings) &&
+            read(text.substr(0, text.find_last_not_of('\n') + 1), depth + 1))
+            return true;
+    }
+    return false;
+}
+
+// Joins the parts of a line, and turns lists of bytes into text.
+
+namespace {
+
+// A line of a container's log. Its text is between `begin` and `end`.
+struct ContainerLine {
+    std::string_view stream;
+    std::size_t begin = 0;
+    std::size_t end = 0;
+    bool is_continued = false;  // true if the next line of its stream continues it
+};
+
+// Finds the program's text in a line that Docker or CRI has wrapped:
+// {"log":"TEXT\n","stream":"stderr"} or TIME stderr F TEXT. Both cut long lines into parts. A part
+// that goes on lacks the \n, or has P in place of F. Returns nullopt for any other line.
+std::optional<ContainerLine> container_line(std::string_view line) {
+    constexpr std::string_view opening = R"({"log":")";
+    constexpr std::string_view closing = R"(","stream":")";
+    // Docker cuts lines at this size; a shorter one is whole even without \n.
+    constexpr std::size_t longest_part = 16'384;
+    constexpr std::size_t stream_size = std::string_view("stderr").size();
+    constexpr std::size_t tag_size = std::string_view(" stderr P ").size();
+    if (line.starts_with(opening)) {
+        const std::size_t end = line.rfind(closing);
+        if (end == std::string_view::npos || end < opening.size()) return std::nullopt;
+        const bool is_continued = end >= longest_part && !line.substr(0, end).ends_with("\\n");
+        return ContainerLine{line.substr(end + closing.size(), stream_size), opening.size(), end,
+                             is_continued};
+    }
+    // A line of CRI begins with its time, and so with the year.
+    if (!line.starts_with("20")) return std::nullopt;
+    const std::size_t time_ends = std::min(line.find(' '), line.size());
+    const std::string_view tag = line.substr(time_ends, tag_size);
+    if (!tag.starts_with(" std") || !(tag.ends_with(" P ") || tag.ends_with(" F ")))
+        return std::nullopt;
+    return ContainerLine{tag.substr(1, stream_size), time_ends + tag.size(), line.size(),
+                         tag.ends_with(" P ")};
+}
+
+// Returns "ab" for {"MESSAGE":[97,98]}, which is how `journalctl -o json` writes a line with
+// colors. Returns nullopt if the line has no such list.
+std::optional<std::string> message_of_bytes(std::string_view line) {
+    constexpr std::string_view mark = "MESSAGE\":";
+    const std::size_t start = line.find(mark);
+    if (start == std::string_view::npos) return std::nullopt;
+    line.remove_prefix(std::min(line.find_first_not_of(' ', start + mark.size()), line.size()));
+    if (!line.starts_with('[')) return std::nullopt;
+    line.remove_prefix(1);
+    std::string message;
+    while (!line.starts_with(']')) {
+        line.remove_prefix(std::min(line.find_first_not_of(", "), line.size()));
+        unsigned char byte = 0;
+        const auto [end, error] = std::from_chars(line.data(), line.data() + line.size(), byte);
+        if (error != std::errc()) return std::nullopt;
+        message += static_cast<char>(byte);
+        line.remove_prefix(static_cast<std::size_t>(end - line.data()));
+    }
+    return message;
+}
+
+}  // namespace
+
+std::string_view WholeLineReader::take() {
+    const std::string_view line = take_line(text_);
+    number_ = ++taken_;
+    is_partial_ = false;
+    if (std::optional<std::string> message = message_of_bytes(line))
+        return restored_ = std::move(*message);
+    return joined_with_rest(line);
+}
+
+// Joins the parts of a line that a container has cut up, and returns them within one wrapper.
+// Returns any other line as it is.
+std::string_view WholeLineReader::joined_with_rest(std::string_view line) {
+    std::optional<ContainerLine> part = container_line(line);
+    if (!part || !part->is_continued) return line;
+    // Keep the opening of the first part's wrapper, the texts of all parts, and the closing of the
+    // last. If a part is missing, is_partial() tells the caller.
+    restored_ = line.substr(0, part->end);
+    while (part->is_continued) {
+        const auto next = container_line(text_.substr(0, text_.find('\n')));
+        is_partial_ = !next || next->stream != part->stream;
+        if (is_partial_) break;
+        part = next;
+        line = take_line(text_);
+        ++taken_;
+        restored_ += line.substr(part->begin, part->end - part->begin);
+    }
+    return restored_ += line.substr(part->end);
 }
 
 }  // namespace whitewater::tools

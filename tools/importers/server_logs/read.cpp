@@ -7,12 +7,11 @@
 
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/hash.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/importers/server_logs/libraries.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/importers/server_logs/names.hpp"
 #include "tools/importers/server_logs/unknown_fields.hpp"
-#include "tools/importers/server_logs/whole_lines.hpp"
 
 namespace whitewater::tools {
 

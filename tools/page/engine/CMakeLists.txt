@@ -36,36 +36,26 @@ add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
   DEPENDS weave ${bugs} ${originals}
   COMMAND ./weave ${root} ${CMAKE_BINARY_DIR}/woven ${bugs})
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS
-  ${root}/sim/*.cpp ${root}/raft/*.cpp ${root}/kv/*.cpp
-  ${root}/scenarios/language/*.cpp ${root}/scenarios/runner/*.cpp ${root}/scenarios/verdict/*.cpp)
-list(FILTER sources EXCLUDE REGEX
-  "/(raft/guest|runner/folder|linearizability/readers)/")
-list(FILTER sources EXCLUDE REGEX "/sim/trace/(deflate|json(_reader)?)\\.cpp$")
-list(REMOVE_ITEM sources ${originals} ${root}/sim/world/posix/own_files.cpp
-  ${root}/sim/world/posix/damage.cpp ${root}/sim/world/posix/streams.cpp)
-list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp
-  ${root}/scenarios/report/result/replay_report.cpp)
-# The words for events, their reasons, and the exports.
-list(APPEND sources ${root}/scenarios/export/event_filter.cpp)
-foreach(name event_formatter events/event_phrases message_words words
-    report/short_explanation)
-  list(APPEND sources ${root}/scenarios/failure/${name}.cpp)
-endforeach()
-foreach(name event_search fault_history obstacles reasons)
-  list(APPEND sources ${root}/scenarios/explain/why/${name}.cpp)
-endforeach()
-foreach(name history perfetto shiviz)
-  list(APPEND sources ${root}/scenarios/export/${name}.cpp)
-endforeach()
+# The module takes whole folders. The linker drops what the page doesn't call.
+set(folders sim raft kv scenarios/language scenarios/run scenarios/verdict scenarios/explain
+  scenarios/export scenarios/report/result)
+# The sources in this folder have smaller substitutes for these.
+set(replaced sim/trace/deflate/ sim/trace/files/json.cpp sim/world/posix/ raft/guest/
+  scenarios/run/real_files/)
+list(TRANSFORM folders REPLACE ".+" ${root}/\\0/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folders})
+list(JOIN replaced | replaced)
+list(FILTER sources EXCLUDE REGEX "^${root}/(${replaced})")
+list(REMOVE_ITEM sources ${originals})
+list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp)
 
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, the audit, which few runs use, and what
 # serves only other Rafts.
-string(JOIN "|" seldom /scenarios/ /kv/explanation/ /kv/linearizability/
-  /tools/whitewater/ /raft/invariants/audit/ /raft/invariants/judge/ /raft/invariants/safety/ /raft/safety/findings
-  /raft/safety/old_signatures /kv/trace_schema /sim/trace/upgrade/ /sim/trace/header
-  /sim/trace/names /sim/disk/file_system/ /kv/connections /raft/safety/sequences)
+string(JOIN "|" seldom /scenarios/ /kv/linearizability/ /kv/store/connections /kv/store/trace_schema
+  /raft/invariants/audit/ /raft/invariants/judge/ /safety/known /safety/causes /safety/findings
+  /safety/old_signatures /safety/checks/sequences /sim/disk/file_system/ /sim/trace/files/header
+  /sim/trace/names /sim/trace/upgrade/)
 set(small ${sources})
 list(FILTER small INCLUDE REGEX ${seldom})
 list(FILTER sources EXCLUDE REGEX ${seldom})

@@ -11,8 +11,8 @@
 #include "scenarios/explain/why/reasons.hpp"
 #include "scenarios/export/export.hpp"
 #include "sim/trace/files/binary.hpp"
+#include "sim/trace/files/columns.hpp"
 #include "sim/trace/files/header.hpp"
-#include "sim/trace/files/numbers.hpp"
 #include "sim/trace/files/parts.hpp"
 #include "tools/page/engine/exchange.hpp"
 
@@ -186,7 +186,7 @@ extern "C" PartTable whitewater_why(std::size_t seq) {
             throw std::runtime_error("the trace has no such event");
         const scenarios::Reasons reasons = scenarios::reasons_for(trace, seq);
         Parts parts{std::to_string(reasons.omitted_faults)};
-        for (const tools::Reason& reason : reasons.lines) {
+        for (const scenarios::Reason& reason : reasons.lines) {
             parts.push_back(std::to_string(reason.event));
             parts.push_back(reason.sentence);
         }

@@ -1,6 +1,5 @@
-// Replaces sim/world/posix/own_files.cpp, sim/world/posix/damage.cpp, sim/world/posix/streams.cpp, and raft/guest by
-// empty functions, to keep them out of each page. They serve only an external Raft, and none runs
-// in a page.
+// Replaces sim/world/posix and raft/guest by empty functions, to keep them out of each page. They
+// serve only an external Raft, and none runs in a page.
 #include "raft/guest/adapter.hpp"
 #include "sim/world/world_state.hpp"
 
@@ -17,11 +16,11 @@ void World::State::end_file_sync(Host& /*host*/, const RunningSync& /*sync*/) {}
 void World::State::lose_power(Host& /*host*/, CrashStyle /*style*/) {}
 void World::State::damage_files(Host& /*host*/) {}
 
-bool World::State::can_damage(const Host& /*host*/, const DiskRots& /*rot*/) const {
+bool World::State::can_damage(const Host& /*host*/, const MachineFault& /*damage*/) const {
     return false;
 }
 
-std::string World::why_undamaged(NodeId /*id*/, const DiskRots& /*rot*/) const {
+std::string World::why_undamaged(NodeId /*id*/, const MachineFault& /*damage*/) const {
     return {};
 }
 

@@ -12,7 +12,6 @@
 namespace whitewater::server {
 
 namespace fs = std::filesystem;
-using tools::about;
 using tools::print_out;
 using tools::report_errors;
 

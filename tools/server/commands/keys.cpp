@@ -1,12 +1,12 @@
 // whitewater put, get, and delete: one request to a real cluster.
 #include <unistd.h>
+
 #include <iostream>
 #include <iterator>
 
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/etcd/api.pb.h"
-#include "tools/server/etcd/errors.hpp"
-#include "tools/server/etcd/methods.hpp"
+#include "tools/server/etcd/translation.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tools/server/disk/data_directory.hpp"
-#include "tools/server/etcd/methods.hpp"
+#include "tools/server/etcd/translation.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
@@ -125,10 +125,9 @@ Diagnostic LocalCluster::failure_of(NodeId server) const {
     std::string last;
     for (std::string line; std::getline(log, line);) last = line;
     const nlohmann::json event = nlohmann::json::parse(last, nullptr, false);
-    return tools::about(
-        name_of(server),
-        fmt::format("{} (see {})", event.is_object() ? event.value("reason", last) : last,
-                    log_of(server).string()));
+    return about(name_of(server),
+                 fmt::format("{} (see {})", event.is_object() ? event.value("reason", last) : last,
+                             log_of(server).string()));
 }
 
 // A server that has lost its data ends only when another one has greeted it. So this waits a little
@@ -153,7 +152,7 @@ std::vector<Diagnostic> LocalCluster::start(NodeSet servers) const {
     std::vector<Diagnostic> errors;
     for (const NodeId server : failed) errors.push_back(failure_of(server));
     for (const NodeId server : silent - failed)
-        errors.push_back(tools::about(name_of(server), "it runs, but " + states()[server].problem));
+        errors.push_back(about(name_of(server), "it runs, but " + states()[server].problem));
     return errors;
 }
 

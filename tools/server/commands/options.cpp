@@ -4,14 +4,13 @@
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/etcd/api.pb.h"
-#include "tools/server/etcd/methods.hpp"
+#include "tools/server/etcd/translation.hpp"
 #include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
 
 namespace po = boost::program_options;
-using tools::about;
 using tools::text_of;
 
 namespace {

@@ -11,7 +11,6 @@
 
 namespace whitewater::server {
 
-using tools::about;
 using tools::report_errors;
 using tools::text_of;
 

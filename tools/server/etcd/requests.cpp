@@ -3,7 +3,6 @@
 #include <set>
 
 #include "tools/server/etcd/api.pb.h"
-#include "tools/server/etcd/errors.hpp"
 #include "tools/server/etcd/translation.hpp"
 
 namespace whitewater::server {

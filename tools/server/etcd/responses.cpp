@@ -1,7 +1,6 @@
 // Turns the answers of the store into etcd's responses.
 #include "sim/base/overloaded.hpp"
 #include "tools/server/etcd/api.pb.h"
-#include "tools/server/etcd/errors.hpp"
 #include "tools/server/etcd/translation.hpp"
 
 namespace whitewater::server {

@@ -2,7 +2,6 @@
 #include "tools/server/machine/config.hpp"
 
 #include <fmt/ranges.h>
-
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>

@@ -6,15 +6,15 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/report/saved/saved_options.hpp"
-#include "scenarios/language/scenario.hpp"
 #include "scenarios/adapters/shared_object.hpp"
-#include "scenarios/verdict/exemption.hpp"
+#include "scenarios/language/scenario.hpp"
+#include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/adapters/deferred_object.hpp"
 #include "tools/whitewater/adapters/build/builder.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/adapters/deferred_object.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -111,7 +111,7 @@ class Guest {
     std::optional<BuiltAdapter> built_;
     DeferredObject::Loader loader_ = programs::load_shared_object;
 
-    // Only with an old version; see two_versions.cpp.
+    // Only with an old version.
     std::shared_ptr<Guest> old_version_;
     Versions versions_ = Versions::both;
     std::optional<scenarios::GuestRaft>

@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
-#include "sim/base/lines.hpp"
-#include "tools/whitewater/adapters/guest.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/adapters/build/coverage.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -1,7 +1,7 @@
 // Hands each run from one stage to the next.
 #include "tools/whitewater/campaign/pipeline.hpp"
 
-#include "tools/whitewater/campaign/summarize/bug_sightings.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 
 namespace whitewater::tools {
 

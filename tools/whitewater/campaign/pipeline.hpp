@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "tools/whitewater/campaign/classify/worker_variants.hpp"
+#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 

@@ -3,20 +3,20 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/run/observers/own_files.hpp"
 #include "scenarios/report/result/run_report.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/shrink/convincing.hpp"
-#include "sim/base/printable.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "sim/base/text.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/support/progress.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 

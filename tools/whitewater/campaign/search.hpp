@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
-#include "tools/whitewater/campaign/runs/situation_growth.hpp"
+#include "tools/whitewater/campaign/runs/situations.hpp"
 
 namespace whitewater::tools {
 

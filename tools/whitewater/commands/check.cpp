@@ -18,7 +18,6 @@
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/support/output/words.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/trace_of_folder.hpp"
 

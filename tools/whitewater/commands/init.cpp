@@ -8,7 +8,6 @@
 #include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/init/new_project.hpp"
-#include "tools/whitewater/project/init/own_adapter.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/report/saved/files.hpp"
+#include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/triage/project/project.hpp"
 #include "tools/whitewater/adapters/build/manifest.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

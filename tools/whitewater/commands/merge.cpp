@@ -4,7 +4,7 @@
 #include <filesystem>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
-#include "tools/whitewater/campaign/runs/situation_growth.hpp"
+#include "tools/whitewater/campaign/runs/situations.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"

@@ -1,18 +1,18 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "tools/whitewater/campaign/classify/shrink_alone.hpp"
-#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/library.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

@@ -11,7 +11,7 @@
 #include "scenarios/export/export.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

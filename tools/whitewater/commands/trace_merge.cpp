@@ -9,8 +9,8 @@
 #include <optional>
 
 #include "sim/trace/files/binary.hpp"
-#include "tools/whitewater/commands/commands.hpp"
 #include "tools/importers/journals/merge.hpp"
+#include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/options.hpp"

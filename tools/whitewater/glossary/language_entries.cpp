@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "scenarios/language/hints/examples.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/library.hpp"

@@ -1,23 +1,130 @@
 // Writes the HTML of a campaign's page, and keeps each part within its share of the size.
 #include "tools/whitewater/pages/campaign_page.hpp"
 
+#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
 
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/words.hpp"
-#include "sim/base/printable.hpp"
+#include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/pages/campaign_lanes.hpp"
 #include "tools/whitewater/pages/campaign_style.hpp"
-#include "tools/whitewater/support/file_kind.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 
 namespace {
+
+// The picture of a failure's events on a campaign's page, with a lane for each server and client.
+
+// Time runs downward. Each event gets an SVG element of its own, which stretches to the height of
+// the sentence beside it. So the lanes stay unbroken however a phone wraps the sentences.
+class EventLanes {
+  public:
+    explicit EventLanes(const std::vector<scenarios::ShortExplanation::Event>& events);
+
+    std::size_t count() const { return lanes_.size(); }
+    // Returns the SVG with the names above the lanes.
+    std::string names() const;
+    // Returns the SVG of one row: a mark on the event's lane, and an arrow if it is a message.
+    // REQUIRES: the constructor got this event.
+    std::string row(const sim::Record& event) const;
+
+  private:
+    std::string position_of(NodeId lane) const;
+    std::string shape_on(NodeId lane, std::string_view shape) const;
+
+    std::set<NodeId> lanes_;
+};
+
+constexpr int mark_y = 16;  // in pixels: the middle of a sentence's first line
+constexpr std::string_view dot_shape = R"(<circle r="5"/>)";
+constexpr std::string_view cross_shape = R"(<path d="M-5-5 5 5M-5 5 5-5"/>)";
+constexpr std::string_view right_arrowhead = R"(<path d="M-12-4-7 0-12 4"/>)";
+constexpr std::string_view left_arrowhead = R"(<path d="M12-4 7 0 12 4"/>)";
+
+struct LaneArrow {
+    NodeId sender;
+    NodeId receiver;
+};
+
+std::optional<LaneArrow> arrow_of(const sim::Record& event) {
+    if (event.node == nobody || event.peer == nobody || event.node == event.peer)
+        return std::nullopt;
+    if (event.kind == sim::Kind::send || event.kind == sim::Kind::drop)
+        return LaneArrow{event.node, event.peer};
+    if (event.kind == sim::Kind::deliver || has_kind(event, kv::TraceKind::result))
+        return LaneArrow{event.peer, event.node};
+    return std::nullopt;
+}
+
+// Wraps the shapes in an SVG element. Screen readers skip it, because the sentences say the same.
+std::string svg_element(const std::string& shapes) {
+    return R"(<svg aria-hidden="true">)" + shapes + "</svg>";
+}
+
+EventLanes::EventLanes(const std::vector<scenarios::ShortExplanation::Event>& events) {
+    for (const scenarios::ShortExplanation::Event& event : events) {
+        if (event.record.node != nobody) lanes_.insert(event.record.node);
+        if (arrow_of(event.record)) lanes_.insert(event.record.peer);
+    }
+}
+
+std::string EventLanes::names() const {
+    std::string shapes;
+    for (const NodeId lane : lanes_)
+        shapes += fmt::format(R"(<text x="{}" y="{}">{}</text>)", position_of(lane), mark_y,
+                              name_of(lane));
+    return svg_element(shapes);
+}
+
+// Returns the SVG beside one event's sentence: a piece of each lane, a dot on the event's own, and
+// an arrow if the event is a message. A cross marks a crash, and the end of a lost message.
+std::string EventLanes::row(const sim::Record& event) const {
+    std::string shapes;
+    for (const NodeId lane : lanes_)
+        shapes +=
+            fmt::format(R"(<line class="lane" x1="{0}" x2="{0}" y2="100%"/>)", position_of(lane));
+    const std::optional<LaneArrow> arrow = arrow_of(event);
+    const bool is_lost = event.kind == sim::Kind::drop;
+    if (arrow) {
+        shapes += fmt::format(R"(<line class="{0}" x1="{1}" x2="{2}" y1="{3}" y2="{3}"/>)",
+                              is_lost ? "lost" : "message", position_of(arrow->sender),
+                              position_of(arrow->receiver), mark_y);
+        // The lanes are in the order of their IDs, from left to right.
+        const std::string_view head =
+            arrow->sender < arrow->receiver ? right_arrowhead : left_arrowhead;
+        shapes += shape_on(arrow->receiver, is_lost ? cross_shape : head);
+    }
+    // An event such as a partition belongs to no server, so it crosses all lanes.
+    if (event.node == nobody)
+        shapes += fmt::format(R"(<line class="everywhere" x2="100%" y1="{0}" y2="{0}"/>)", mark_y);
+    else
+        shapes += shape_on(event.node, event.kind == sim::Kind::crash ? cross_shape : dot_shape);
+    return svg_element(shapes);
+}
+
+// Returns the middle of the lane as a percentage, so that the style sheet can choose the width.
+std::string EventLanes::position_of(NodeId lane) const {
+    const auto index = static_cast<std::size_t>(std::distance(lanes_.begin(), lanes_.find(lane)));
+    return fmt::format("{}%", (100 * index + 50) / lanes_.size());
+}
+
+// Moves a shape to its lane. A path can't use percentages, but a nested SVG element can.
+std::string EventLanes::shape_on(NodeId lane, std::string_view shape) const {
+    return fmt::format(R"(<svg x="{}" y="{}">{}</svg>)", position_of(lane), mark_y, shape);
+}
 
 using DetailsSource = std::function<const FailureDetails&(const std::string&)>;
 

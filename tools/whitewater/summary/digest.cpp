@@ -11,7 +11,6 @@
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "scenarios/verdict/subcase.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {

@@ -13,7 +13,7 @@
 
 #include "scenarios/report/saved/upgrade_verdict.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

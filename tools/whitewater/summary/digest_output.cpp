@@ -12,8 +12,8 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
-#include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/support/outputs.hpp"
 
 namespace whitewater::tools {
 

@@ -3,11 +3,10 @@
 
 #include <utility>
 
+#include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved_explanation.hpp"
-#include "scenarios/report/result/loss.hpp"
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/summary/digest.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::tools {

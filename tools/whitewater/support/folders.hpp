@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

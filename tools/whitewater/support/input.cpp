@@ -13,7 +13,7 @@
 #include <memory>
 #include <optional>
 
-#include "kv/linearizability/recorded/characters.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/support/files.hpp"
 

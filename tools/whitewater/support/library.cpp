@@ -12,7 +12,7 @@
 
 #include "scenarios/language/parse/lexer.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 

@@ -7,7 +7,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

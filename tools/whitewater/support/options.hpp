@@ -10,7 +10,7 @@
 
 #include "raft/invariants/safety/names.hpp"
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -3,13 +3,26 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/file_kind.hpp"
 #include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::tools {
+
+// Recognizes what an existing file holds, before an output replaces it.
+
+enum class FileKind : std::uint8_t { other, scenario, history, trace, replay_page, campaign_page };
+
+// The page of a campaign begins with this text in every version.
+inline constexpr std::string_view start_of_campaign_page =
+    "<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
+    "<meta name=\"generator\" content=\"whitewater campaign\">\n";
+
+// Returns the kind of a regular file, including one that an earlier version wrote. A scenario or a
+// history that can't be parsed is recognized by its extension.
+FileKind kind_of_file(const std::string& name);
 
 // Whether the user has typed a file's name, or Whitewater has chosen it.
 enum class NameSource : std::uint8_t { given, derived };

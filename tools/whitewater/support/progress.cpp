@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

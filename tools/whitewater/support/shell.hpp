@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <string_view>
 
-#include "scenarios/explain/builder/trace_index.hpp"
 #include "kv/cluster/observers/membership.hpp"
+#include "scenarios/explain/builder/trace_index.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

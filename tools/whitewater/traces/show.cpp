@@ -13,12 +13,10 @@
 #include "scenarios/export/text_buffer.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/traces/columns.hpp"
 
 namespace whitewater::tools {
 

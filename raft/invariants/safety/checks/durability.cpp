@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/logged_read.hpp"
 #include "raft/invariants/safety/checks/sentences.hpp"
+#include "raft/invariants/safety/findings.hpp"
 
 namespace whitewater::raft {
 

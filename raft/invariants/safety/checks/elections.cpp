@@ -295,4 +295,94 @@ void Checkers::monotonic_term_on_disk(const ObservedServer& s, Term term) {
     });
 }
 
+// Tracks leaders whose own vote isn't on disk. That is harmless until another server hears from
+// them.
+//
+// A candidate may lead in memory while its own vote is being written, if its messages wait for
+// that. And the only voter may lead without any vote, even in the same term again after a restart.
+// Either may forget in a crash what it did as leader. That matters only if somebody else saw it.
+
+// Returns true if the server's disk has its vote for itself in this term. The only voter of a
+// cluster has no rival, so for it, a term that it has saved since its start is enough.
+bool Checkers::has_own_vote(const ObservedServer& s, Term term) const {
+    if (s.disk.term() != term) return false;
+    if (s.disk.vote() != nobody) return s.disk.vote() == s.self;
+    const Election* election = election_in(term);
+    return term > s.started_in && is_majority_for(s, NodeSet::of(s.self)) &&
+           (election == nullptr || election->leader == s.self);
+}
+
+// Stops tracking the server's elections once its disk has its own vote, or a later term. There is
+// one exception: n1 wins term 3, crashes, restarts, and leads term 3 again. Its old vote is still
+// on its disk, but can't count for this second election.
+void Checkers::prove_election(ObservedServer& s) {
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.leader != s.self) return false;
+        if (s.disk.term() > unproven.term) return true;
+        if (unproven.is_repeated || !has_own_vote(s, unproven.term)) return false;
+        s.vote_sent = {unproven.term, s.self};
+        return true;
+    });
+}
+
+void Checkers::heard_from_leader(Term term, NodeId listener) {
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.term != term || unproven.leader == listener) return false;
+        quorum_recount_of_own_vote(unproven, listener);
+        if (unproven.is_repeated)
+            election_safety_of_restart(server(unproven.leader), term, unproven.facts);
+        return true;
+    });
+}
+
+// Forgets the tracked elections of a server that restarts. No other server has heard of them, so a
+// later election in the same term is no violation.
+void Checkers::forget_unproven_elections(const ObservedServer& s) {
+    std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
+        if (unproven.leader != s.self) return false;
+        if (!unproven.is_repeated)
+            std::erase_if(elections_, [&unproven](const Election& election) {
+                return election.term == unproven.term;
+            });
+        return true;
+    });
+}
+
+// Checks that only the winner of a term sends its entries and heartbeats.
+
+// Reports a server that sends entries or a heartbeat in a term that it hasn't won.
+//
+// §3.5: a follower lets any append of its term replace its entries, because "a leader creates at
+// most one entry with a given log index in a given term". So nobody else may use that term for one.
+//
+// The rule asks who has won the term, and not who leads now. n1 wins term 2, and steps down for
+// term 3. A thread of hashicorp/raft may then still send a heartbeat of term 2, which is no worse
+// than one that the network has delayed. But if that thread reads the term again, it sends the log
+// of term 2 as that of term 3, and followers obey it.
+//
+// The rule leaves out snapshots, because their state is committed. MicroRaft's followers send them.
+// Cost: one comparison, unless the sender has led a later term.
+void Checkers::entries_from_winner(ObservedServer& s, const SentMessage& message) {
+    if (message.term == Term{}) return;  // unknown
+    count_comparison(Check::entries_from_winner);
+    if (s.elected_in == message.term) return;
+    const Election* election = election_in(message.term);
+    if (election != nullptr && election->leader == s.self) return;
+
+    // A server may have won although no status has shown it as leader. The judge needs to know
+    // whether the sender had the votes.
+    const NodeSet votes = s.votes_in(message.term).sent | NodeSet::of(s.self);
+    const Facts facts{
+        {FindingFact::had_the_votes, election == nullptr && is_majority_for(s, votes)}};
+    report_with(Check::entries_from_winner, facts, [&] {
+        const std::string outcome =
+            election == nullptr ? "had not won it" : name_of(election->leader) + " had won it";
+        const std::uint64_t won_at = election == nullptr ? 0 : election->event;
+        return details({"not_elected", {s.self, message.to}, {}, won_at},
+                       "{} sent {} entries or a heartbeat as leader of term {}, but {}.", s.self,
+                       message.to, message.term, outcome)
+            .with_danger("Followers may replace the real leader's entries by its own.");
+    });
+}
+
 }  // namespace whitewater::raft

@@ -1,7 +1,7 @@
 // Checks restarts: a server recovers everything that was durable before it crashed.
 #include <algorithm>
-
 #include <utility>
+
 #include "raft/invariants/safety/checkers.hpp"
 #include "raft/invariants/safety/checks/sentences.hpp"
 

@@ -1,5 +1,5 @@
 // Tests that a check without its evidence is skipped, and that no other check is.
-#include "raft/invariants/safety/evidence.hpp"
+#include "raft/invariants/safety/names.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,9 +5,8 @@
 
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/testing/live/case.hpp"
-#include "scenarios/testing/start.hpp"
-#include "scenarios/testing/project_raft.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
+#include "scenarios/testing/start.hpp"
 #include "tests/support/scale.hpp"
 
 namespace whitewater::test::recording_test {

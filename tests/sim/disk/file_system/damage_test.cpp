@@ -113,7 +113,9 @@ class DamageInTheWorld : public ::testing::Test, public Computer {
   protected:
     DamageInTheWorld() : Computer(checking(Area::log)) { play(*this, two_records); }
 
-    static DiskRots lost_end(std::uint64_t bytes) { return {Area::end, FilePattern("x*"), bytes}; }
+    static DiskLoses lost_end(std::uint64_t bytes) {
+        return {DiskLoses::Part::end, FilePattern("x*"), bytes};
+    }
     std::string files() const { return describe_files(*machine->own_disk().files); }
 };
 
@@ -138,7 +140,7 @@ TEST_F(DamageInTheWorld, CutsTheNewestFileThatHasDataAndSkipsItsPreallocatedZero
     EXPECT_EQ(after(Crash{}), "a=o1 x=a2b2 x0= x1=c3");
     EXPECT_EQ(machine->own_disk().damage, "'x1' lost its end, the bytes 3 to 4");
     inject(lost_end(100));
-    inject(DiskRots{Area::file, FilePattern("x*")});
+    inject(DiskLoses{DiskLoses::Part::file, FilePattern("x*")});
     EXPECT_EQ(after(Crash{}), "a=o1 x=a2b2 x1=");
 }
 

@@ -17,8 +17,8 @@ struct Case {
 
 std::vector<Case> read_cases() {
     std::vector<Case> cases;
-    for (const std::string& line :
-         split_at(testing::read_project_file("tests/sim/disk/file_system/kernel_cases.txt"), "\n")) {
+    for (const std::string& line : split_at(
+             testing::read_project_file("tests/sim/disk/file_system/kernel_cases.txt"), "\n")) {
         const std::string value = line.substr(line.find(' ') + 1);
         if (line.starts_with("case: ")) cases.emplace_back().name = value;
         if (line.starts_with("steps: ")) cases.back().steps.take(value);

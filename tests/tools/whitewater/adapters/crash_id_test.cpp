@@ -1,7 +1,7 @@
 // Tests the IDs that follow from the last words of programs in several languages.
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include <fmt/format.h>
 #include "scenarios/verdict/findings.hpp"
 
 namespace whitewater::scenarios::crash_id_test {

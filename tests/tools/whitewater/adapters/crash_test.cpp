@@ -1,8 +1,8 @@
 // Tests that a guest's crash keeps its reason and its standard error.
 #include <filesystem>
 #include <nlohmann/json.hpp>
-
 #include <regex>
+
 #include "tests/tools/whitewater/adapters/support.hpp"
 
 namespace whitewater::tools::crash_test {

@@ -1,7 +1,7 @@
 // Tests which run a report describes after the search for harm.
 #include "tests/tools/whitewater/adapters/support.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 
 namespace whitewater::tools::harm_report_test {
 namespace {

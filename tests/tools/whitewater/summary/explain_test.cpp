@@ -44,7 +44,7 @@ TEST(Explain, KnowsEveryExemption) {
     const std::regex whole(R"re("([a-z_]+\.[a-z_-]*)["{])re");
     const std::regex of_recovery(R"re((?:add|allow|extend|extension)\(\s*"([a-z_]+)",)re");
     std::set<std::string> ids;
-    for (const char* folder : {"scenarios/runner", "scenarios/runner/judge"})
+    for (const char* folder : {"scenarios/run", "scenarios/verdict"})
         for (const auto& file :
              std::filesystem::recursive_directory_iterator(testing::project_file(folder))) {
             // That code names packages of Go and Java.

@@ -5,12 +5,12 @@
 
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "raft/interface/consensus.hpp"
 #include "raft/guest/whitewater.h"
+#include "raft/interface/consensus.hpp"
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
-#include "sim/faults/kinds.hpp"
 #include "sim/faults/fault.hpp"
+#include "sim/faults/kinds.hpp"
 
 namespace whitewater::tools::event_names_test {
 namespace {

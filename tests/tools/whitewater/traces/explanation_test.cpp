@@ -1,7 +1,4 @@
 // Explanations as text, and the verdict in the header of a trace.
-#include "sim/trace/upgrade/upgrade.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -14,8 +11,10 @@
 #include "scenarios/verdict/findings.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
+#include "sim/trace/upgrade/upgrade.hpp"
 #include "tests/support/project_file.hpp"
 #include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools::explanation_test {
 namespace {

@@ -31,7 +31,7 @@ std::string shiviz(const Trace& trace, const scenarios::EventFilter& filter) {
 
 // Parses the log as ShiViz does, with the regular expression. C++ has no named groups.
 std::vector<Entry> parsed(const std::string& log) {
-    std::string expression(shiviz_expression);
+    std::string expression(scenarios::shiviz_expression);
     for (std::size_t at; (at = expression.find("?<")) != std::string::npos;)
         expression.erase(at, expression.find('>', at) + 1 - at);
     const std::regex regex(expression);
@@ -142,7 +142,7 @@ TEST(ShiViz, LogCanBeUploaded) {
     run.event(TraceKind::invoke, client(1)).op = OperationId{1};
     run.text("put x\xE2\x80\xA8y");
     const std::string log = shiviz(run.trace(), {});
-    EXPECT_EQ(log.find(std::string(shiviz_expression) + "\n\n1 "), 0U) << log;
+    EXPECT_EQ(log.find(std::string(scenarios::shiviz_expression) + "\n\n1 "), 0U) << log;
     EXPECT_EQ(log.find("\xE2\x80\xA8"), std::string::npos) << "it ends a line in JavaScript";
 }
 

@@ -11,7 +11,6 @@
 #include "tests/support/transcript.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/traces/columns.hpp"
 
 namespace whitewater::tools::show_test {
 namespace {

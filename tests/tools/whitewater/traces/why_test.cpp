@@ -106,8 +106,9 @@ TEST(Why, EachEventOfAChaoticRunHasAShortAnswerThatEndsWithIt) {
         "nodes 3\nchaos for 1s\n    crash 1 nodes every 20ms for 100ms\n"
         "    partition any every 30ms for 20ms\nc1 put x 1\nwait 1s\n");
     for (const sim::Record& event : run.trace.records) {
-        const std::vector<Reason> lines = scenarios::reasons_for(run.trace, event.seq).lines;
-        EXPECT_LE(lines.size(), most_reasons);
+        const std::vector<scenarios::Reason> lines =
+            scenarios::reasons_for(run.trace, event.seq).lines;
+        EXPECT_LE(lines.size(), scenarios::most_reasons);
         EXPECT_EQ(lines.back().event, event.seq);
     }
 }

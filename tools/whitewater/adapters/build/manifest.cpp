@@ -9,8 +9,8 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "scenarios/report/saved/saved_json.hpp"
 #include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 

@@ -2,7 +2,7 @@
 #include "tools/whitewater/campaign/classify/shrink_alone.hpp"
 
 #include "scenarios/language/step_queries.hpp"
-#include "tools/whitewater/campaign/classify/worker_variants.hpp"
+#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 

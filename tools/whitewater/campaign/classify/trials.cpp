@@ -1,15 +1,82 @@
-// Varies the seed of a run, and passes trials to workers.
+// Varies the seed and the Raft of a run, and passes these trials to workers.
 #include "tools/whitewater/campaign/classify/trials.hpp"
 
 #include <algorithm>
+#include <string>
+#include <utility>
 
+#include "scenarios/language/applicability.hpp"
+#include "scenarios/language/step_queries.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/options.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/classify/lacking.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 
 namespace whitewater::tools {
+
+namespace {
+
+// Fits a scenario of a changed Raft to the version before it, which may lack options and features.
+//
+// A change adds learners, and a run with a learner loses a write. The base runs that scenario
+// without learners. If it loses writes, too, the bug is old. If not, it came with the feature.
+
+using scenarios::GuestRaft;
+using scenarios::Scenario;
+
+void drop_unknown_operations(const GuestRaft& raft, scenarios::Chaos& chaos) {
+    const std::vector<std::string> known = raft.adapter().operations();
+    std::erase_if(chaos.clauses, [&known](const scenarios::ChaosClause& clause) {
+        const auto* request = std::get_if<scenarios::ChaosRequest>(&clause.action);
+        return request != nullptr && !request->operation.empty() &&
+               std::count(known.begin(), known.end(), request->operation) == 0;
+    });
+}
+
+// Returns why this Raft can't run the scenario as it is, such as a missing feature or option.
+// Returns an empty string if it can.
+std::string why_cannot_run(const GuestRaft& raft, const Scenario& scenario) {
+    constexpr auto remedy = scenarios::Remedy::omitted;
+    const std::string reason = raft.obstacle(scenario, remedy);
+    const std::vector<Diagnostic> mistakes = option_mistakes(&raft.adapter(), scenario, remedy);
+    return reason.empty() && !mistakes.empty() ? mistakes.front().message : reason;
+}
+
+void drop_unknown_options(const GuestRaft& raft, Scenario& scenario) {
+    std::erase_if(scenario.setup.options, [&raft](const auto& option) {
+        return !scenarios::option_mistake(&raft.adapter(), option.first, option.second).empty();
+    });
+}
+
+// Turns each step that the Raft can't take into an empty wait. Servers that it can't have as
+// learners or spares become voters, because other steps may name them. Any other obstacle in the
+// setup stays, so the scenario then still can't run.
+//
+// A wait takes the place of a step, so that no `repeat` block becomes empty.
+void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
+    scenarios::Setup& setup = scenario.setup;
+    const std::set<scenarios::Feature> lacking = raft.unsupported_features(setup);
+    // The `requires` line would rule out this Raft even without the steps that need the features.
+    setup.requirements.reset();
+    if (!can_meet(scenarios::step_row("learners"), lacking))
+        setup.nodes += std::exchange(setup.learners, 0);
+    if (!can_meet(scenarios::step_row("spares"), lacking))
+        setup.nodes += std::exchange(setup.spares, 0);
+    remove_unmet_clauses(scenario, lacking);
+    // The needs of a step depend on the members that the earlier ones leave, so add one at a time.
+    for (scenarios::Step& step : std::exchange(scenario.steps, {})) {
+        if (auto* chaos = std::get_if<scenarios::Chaos>(&step.action))
+            drop_unknown_operations(raft, *chaos);
+        scenario.steps.push_back(std::move(step));
+        if (!why_cannot_run(raft, scenario).empty())
+            scenario.steps.back().action = scenarios::Wait{};
+    }
+    label(scenario);  // the steps' texts and numbers must follow the edits
+}
+
+}  // namespace
 
 using scenarios::RunResult;
 using scenarios::SeedChoice;
@@ -121,6 +188,56 @@ std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
         show_progress_();
     }
     return results;
+}
+
+// Chooses the Raft and the budget for each variant.
+
+WorkerVariants::WorkerVariants(Setup setup, ProgressLine& line)
+    : setup_(std::move(setup)), line_(line) {}
+
+std::optional<scenarios::BaseVariants> WorkerVariants::for_base() {
+    return compare_with(setup_.options.base);
+}
+
+std::optional<scenarios::BaseVariants> WorkerVariants::for_release() {
+    return setup_.open_release ? compare_with(setup_.open_release()) : std::nullopt;
+}
+
+std::optional<scenarios::BaseVariants> WorkerVariants::compare_with(
+    const std::shared_ptr<Guest>& base) {
+    if (base == nullptr) return std::nullopt;
+    const SimulationOptions& options = setup_.options;
+    change_.emplace(options.guest, setup_.original_of, options, setup_.show_comparison);
+    base_.emplace(base, setup_.original_of, options, setup_.show_comparison);
+    return scenarios::BaseVariants{*change_, *base_, events_to_compare(*options.guest)};
+}
+
+std::optional<scenarios::UpgradeVariants> WorkerVariants::for_upgrade(
+    const scenarios::FailedRun& failed) {
+    const OriginalRun original = setup_.original_of(failed.run);
+    if (!mixes_versions(original.scenario)) return std::nullopt;
+
+    const std::string progress = "trying each version alone: " + failed.finding.id;
+    // With a whole server, that can take minutes, and a log has no progress line.
+    if (setup_.effort == Effort::thorough && !ProgressLine::is_visible() &&
+        announced_.emplace(failed.run, failed.finding.id).second)
+        print_err("{}\n", progress);
+    const Guest& guest = *original.options.guest;
+    const auto trials_with = [&](Guest::Versions versions) {
+        return std::make_unique<Trials>(
+            guest.running(versions), [original](const RunId&) { return OriginalRun(original); },
+            original.options, [this, progress] { line_.show(progress); });
+    };
+    return scenarios::UpgradeVariants{trials_with(Guest::Versions::both),
+                                      trials_with(Guest::Versions::only_old),
+                                      trials_with(Guest::Versions::only_new),
+                                      events_to_compare(guest), setup_.effort == Effort::brief};
+}
+
+void WorkerVariants::end_workers() {
+    if (!base_) return;
+    change_->end_workers();
+    base_->end_workers();
 }
 
 }  // namespace whitewater::tools

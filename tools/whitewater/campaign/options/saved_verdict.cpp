@@ -1,4 +1,4 @@
-// Reads verdict.json, looks for the files of its Raft, and compares the names of two Rafts.
+// Reads verdict.json and other JSON that Whitewater has saved, and finds the Raft that it names.
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 #include <fmt/format.h>
@@ -6,11 +6,11 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <stdexcept>
 
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/triage/project/project.hpp"
 #include "scenarios/verdict/findings.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -130,6 +130,39 @@ void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& 
               raft.empty() ? "Whitewater's own Raft; name the failure's folder instead, or add "
                              "--raft or --raft-command"
                            : raft);
+}
+
+// Reads the options that saved results have in common.
+
+// Reads the options that can change a verdict. Older files lack the optional fields. Throws if a
+// value is invalid, which read_json() turns into an error.
+VerdictOptions verdict_options_in(const Json& json) {
+    VerdictOptions options;
+    if (const auto error = options.add_settings(json.at("set").get<std::vector<std::string>>()))
+        throw std::invalid_argument(error->message);
+    json.at("known").get_to(options.known);
+    json.at("strict").get_to(options.strict);
+    options.fail_idle = json.value("fail_idle", false);
+    if (json.contains("fail_on")) {
+        options.fail_on = raft::gravity_named(json.at("fail_on").get<std::string>());
+        // An unknown name gives nullopt, which is less than any gravity. Harm always fails a run.
+        if (options.fail_on <= raft::Gravity::harm)
+            throw std::invalid_argument("fail_on is neither advice nor hazard");
+    }
+    if (json.contains("max_events")) options.max_events = count_in(json.at("max_events"));
+    return options;
+}
+
+Guest::Terms terms_in(const Json& json) {
+    Guest::Terms terms;
+    terms.add(json.value("raft_flags", std::vector<std::string>()));
+    return terms;
+}
+
+std::vector<Diagnostic> read_json_file(const std::string& name,
+                                       const std::function<void(const Json&)>& read) {
+    const Result<Bytes> bytes = read_file(name);
+    return bytes ? read_json(as_text(bytes.value()), {name, 1, 1}, read) : bytes.errors();
 }
 
 }  // namespace whitewater::tools

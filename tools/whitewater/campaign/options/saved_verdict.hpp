@@ -2,11 +2,15 @@
 #pragma once
 
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
+#include "sim/base/result.hpp"
 #include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
@@ -45,9 +49,7 @@ struct SavedVerdict {
     bool has_storm_limit = false;  // as in Source
 
     // Returns true if the finding is the saved one, under any of its names.
-    bool is_about(const scenarios::Finding& found) const {
-        return id == found.id || id == found.signature || found.was_called(id);
-    }
+    bool is_about(const scenarios::Finding& found) const { return found.is_stored_as(id); }
 };
 
 // Returns an error if only the test that wrote the folder can tell whether it still fails.
@@ -69,5 +71,25 @@ bool has_same_name(const std::string& title, const std::string& other);
 // Prints a warning if the scenario was found with another Raft than `raft`, which is a title, or
 // empty for ours. Versions may differ.
 void warn_of_other_raft(const scenarios::Scenario& scenario, const std::string& raft);
+
+// Reads the JSON that Whitewater wrote earlier. It may have been damaged or edited since.
+
+using scenarios::count_in;
+using scenarios::Json;
+using scenarios::read_json;
+
+using scenarios::folder_format_version;
+using scenarios::json_line;
+using scenarios::json_of;
+
+// Calls read_json() with the content of a file.
+std::vector<Diagnostic> read_json_file(const std::string& name,
+                                       const std::function<void(const Json&)>& read);
+
+// Reads the options that json_of() has written.
+VerdictOptions verdict_options_in(const Json& json);
+
+// Reads the field "raft_flags". It is missing if there are none, and in older files.
+Guest::Terms terms_in(const Json& json);
 
 }  // namespace whitewater::tools

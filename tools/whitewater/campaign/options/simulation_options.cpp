@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "scenarios/report/markdown/course_lab.hpp"
-#include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/vocabulary.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/verdict/tally.hpp"
-#include "tools/whitewater/adapters/build/build_jobs.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"

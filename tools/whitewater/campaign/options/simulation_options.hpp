@@ -15,10 +15,10 @@
 #include "scenarios/triage/project/project.hpp"
 #include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/options/seeds.hpp"
-#include "tools/whitewater/campaign/workers/persistent_workers.hpp"
+#include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/summary/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

@@ -7,7 +7,7 @@
 
 #include "scenarios/language/features.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {

@@ -8,9 +8,9 @@
 
 #include "scenarios/verdict/tally.hpp"
 #include "tools/whitewater/campaign/options/seeds.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 #include "tools/whitewater/campaign/plan/source_hash.hpp"
 #include "tools/whitewater/campaign/plan/untried_features.hpp"
-#include "tools/whitewater/campaign/options/simulation_options.hpp"
 
 namespace whitewater::tools {
 

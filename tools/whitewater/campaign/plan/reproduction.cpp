@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "scenarios/triage/causes/failed_runs.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

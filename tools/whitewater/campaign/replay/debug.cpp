@@ -6,14 +6,14 @@
 #include <csignal>
 #include <fstream>
 
-#include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/adapters/transport/process_tree.hpp"
+#include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/replay/replay.hpp"
-#include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -11,7 +11,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "scenarios/report/calls/recorded_run.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "tools/whitewater/campaign/replay/replay.hpp"
 

@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "scenarios/triage/project/kept_failure.hpp"
 #include "scenarios/language/step_queries.hpp"
+#include "scenarios/triage/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"

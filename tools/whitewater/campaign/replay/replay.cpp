@@ -6,19 +6,19 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "scenarios/report/result/run_report.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/replay/whose_failure.hpp"
-#include "tools/whitewater/campaign/save/run_files.hpp"
-#include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
+#include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/load.hpp"
+#include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -7,11 +7,11 @@
 
 #include "scenarios/triage/comparison.hpp"
 #include "tools/whitewater/campaign/classify/trials.hpp"
+#include "tools/whitewater/campaign/replay/folder_raft.hpp"
+#include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/save/first_difference.hpp"
 #include "tools/whitewater/campaign/versions/base.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
-#include "tools/whitewater/campaign/replay/folder_raft.hpp"
-#include "tools/whitewater/campaign/save/first_difference.hpp"
-#include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <cstring>
 #include <utility>
+
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/verdict/crash.hpp"
 #include "scenarios/verdict/findings.hpp"

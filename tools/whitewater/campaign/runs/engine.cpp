@@ -8,7 +8,7 @@
 
 #include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "tools/whitewater/campaign/runs/persistent_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
 namespace whitewater::tools {

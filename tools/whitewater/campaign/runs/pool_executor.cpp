@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/verdict/judge.hpp"
-#include "tools/whitewater/campaign/runs/persistent_task.hpp"
+#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
 namespace whitewater::tools {
 

@@ -9,10 +9,10 @@
 #include "scenarios/adapters/captured_output.hpp"
 #include "scenarios/verdict/findings.hpp"
 #include "sim/base/check.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -3,10 +3,10 @@
 
 #include <stdexcept>
 
-#include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/verdict/subcase.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "scenarios/report/saved/saved_lab_title.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

@@ -3,10 +3,10 @@
 
 #include <vector>
 
-#include "scenarios/report/calls/call_tap.hpp"
-#include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/language/scenario.hpp"
+#include "scenarios/report/calls/call_tap.hpp"
 #include "scenarios/run/run.hpp"
+#include "scenarios/triage/causes/separation.hpp"
 #include "tools/whitewater/campaign/runs/situations.hpp"
 #include "tools/whitewater/campaign/workers/pool.hpp"
 
@@ -99,5 +99,16 @@ void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
 // the whole range of seeds reproduces it.
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
 bool depends_on_earlier_runs(const scenarios::Finding& finding);
+
+// Lets persistent workers run scenarios that were made after those workers had started.
+
+// Encodes a run of the scenario with its own seed, for persistent_task(). The scenario travels as
+// printed text, so line numbers in findings refer to that text. Of `task`, only the limits, the
+// known findings, and `is_recorded` travel.
+Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioTask& task);
+
+// Returns a task that runs the scenario in an input from encode_persistent_run(). It passes an
+// assignment without an input to `search`.
+WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask search);
 
 }  // namespace whitewater::tools

@@ -1,12 +1,14 @@
 // Saves a failure with few files at first, and later adds its report and its shrunk run.
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <filesystem>
 
 #include "scenarios/shrink/shrunk_text.hpp"
-#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
@@ -237,6 +239,86 @@ FailureFolder FailureStore::save_example(FailedRun failed, const std::function<b
         shrink(failed);
     }
     return FailureFolder(failed.folder);
+}
+
+// Keeps one suspect on disk for each ID that has any, so that a test that is killed loses none.
+
+using scenarios::FailedRun;
+
+// If the saved suspect has proved old or new, the next suspect with its ID takes over the folder.
+// If there is none, the folder goes.
+void FailureStore::update_saved_suspects() {
+    const auto is_suspect = [this](const FailedRun& failed) {
+        return scenarios::FailureClassifier::is_unexplained(
+            campaign_.classifier.compared().at({failed.run, failed.pattern.symptom}));
+    };
+    for (const auto& [key, compared] : campaign_.classifier.compared()) {
+        const FailedRun& failed = compared.failure;
+        // A failure like this one may already have proved new, and then it has its own folder.
+        if (!scenarios::FailureClassifier::is_unexplained(compared) || names_.has_one_like(failed))
+            continue;
+        const auto saved = saved_suspects_.find(failed.finding.id);
+        if (saved != saved_suspects_.end() && is_suspect(saved->second)) continue;
+        save_suspect(failed);
+        announce(failed, "unclassified: ");
+    }
+    std::erase_if(saved_suspects_, [&](const auto& entry) {
+        const FailedRun& saved = entry.second;
+        if (is_suspect(saved)) return false;
+        // Somebody may have shrunk the failure, and edited that, before the test was resumed.
+        if (FailureFolder(saved.folder).has(failure_files::shrunk)) return true;
+        remove_at_once(saved.folder);
+        names_.release(saved.folder);
+        return true;
+    });
+}
+
+std::string FailureStore::save_suspect(FailedRun failed) {
+    const auto [entry, is_first] = saved_suspects_.try_emplace(failed.finding.id);
+    FailedRun& saved = entry->second;
+    if (!is_first && saved.run == failed.run) return saved.folder;
+    failed.folder = is_first ? names_.reserve(failed, source_.folder_for_suspect(failed.finding))
+                             : saved.folder;
+    save(failed, nullptr);
+    examples_.erase(failed.folder);  // so that it gets no report, and another run can replace it
+    saved = std::move(failed);
+    return saved.folder;
+}
+
+// Names a folder after its failure, and adds a seed or a number if that name is taken.
+
+using scenarios::FailedRun;
+
+bool FolderNames::assign(FailedRun& failed) {
+    const auto [first, is_first] = first_folders_.try_emplace(kind_of(failed));
+    if (options_.has_fixed_folder_names)
+        failed.folder = fixed_folder(failed);
+    else if (is_first)
+        first->second = failed.folder = reserve(failed, source_.folder_for(failed.finding));
+    return is_first;
+}
+
+// Returns the folder for a failure of a search. The first run with an ID gets failures/ID, and
+// later ones get their seed as a suffix.
+std::string FolderNames::fixed_folder(const FailedRun& failed) {
+    std::string path = source_.folder_for(failed.finding);
+    if (taken_folders_.insert(path).second) return path;
+    return fmt::format("{}-seed-{}{}", path, failed.run.seed,
+                       failed.run.scenario == 0 ? "" : fmt::format("-{}", failed.run.scenario));
+}
+
+std::string FolderNames::reserve(const FailedRun& failed, const std::string& stem) {
+    const auto is_of_same_failure = [&](const FailureFolder& folder) {
+        const Result<SavedVerdict> saved = read_verdict(folder);
+        return options_.is_resumed && saved && saved.value().id == failed.finding.id;
+    };
+    for (int number = 1; !stem.empty(); ++number) {
+        const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));
+        if ((!folder.has(".") || is_of_same_failure(folder)) &&
+            taken_folders_.insert(folder.path()).second)
+            return folder.path();
+    }
+    return {};
 }
 
 }  // namespace whitewater::tools

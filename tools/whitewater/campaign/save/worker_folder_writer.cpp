@@ -5,18 +5,18 @@
 #include <algorithm>
 #include <chrono>
 
-#include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
 #include "scenarios/report/saved/saved_defaults.hpp"
-#include "scenarios/explain/events/words.hpp"
-#include "tools/whitewater/campaign/save/run_files.hpp"
+#include "scenarios/triage/causes/failure_pattern.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
-#include "tools/whitewater/traces/explanation_text.hpp"
+#include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {
 

@@ -4,9 +4,11 @@
 #include <functional>
 #include <vector>
 
+#include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/triage/failure_classifier.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 
@@ -44,5 +46,12 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
 // to its `other_scenarios`.
 void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
                                  const Plan& plan, ListedFailure& entry);
+
+// Lists each run once, under its first failure.
+
+// Tells each entry what came later in its runs, and in how many runs it came later itself.
+// REQUIRES: `groups[i]` has the failures of `entries[i]`.
+void add_later_failures(const std::vector<scenarios::RunList>& groups,
+                        std::vector<ListedFailure>& entries);
 
 }  // namespace whitewater::tools

@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "scenarios/run/observers/own_files.hpp"
+#include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/verdict/substance.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

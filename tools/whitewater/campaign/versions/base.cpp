@@ -3,20 +3,125 @@
 #include "tools/whitewater/campaign/versions/base.hpp"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <chrono>
+#include <cstdlib>
+#include <filesystem>
+#include <string>
 
 #include "tools/whitewater/adapters/build/build_cache.hpp"
-#include "tools/whitewater/campaign/versions/isolation.hpp"
+#include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
+
+namespace {
+
+// Keeps an older version from running the code of the change. Each new bug would look pre-existing.
+
+namespace fs = std::filesystem;
+
+const std::chrono::system_clock::time_point start_of_command = std::chrono::system_clock::now();
+
+std::vector<std::string> libraries_of_both(const Guest& change, const Guest& base) {
+    if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
+    std::vector<std::string> shared;
+    std::error_code ignored;
+    for (const std::string& file : change.deferred_object()->libraries())
+        for (const std::string& other : base.deferred_object()->libraries())
+            if (fs::equivalent(file, other, ignored)) shared.push_back(file);
+    return shared;
+}
+
+bool is_within(const fs::path& path, const fs::path& folder) {
+    return (path / "").native().starts_with((fs::weakly_canonical(folder) / "").native());
+}
+
+// Goes by the time of the inode, because an installation may preserve that of the content.
+bool has_changed_since_start(const std::string& file) {
+    struct stat status {};
+    if (::stat(file.c_str(), &status) != 0) return false;
+    const auto changed = std::chrono::seconds(status.st_ctim.tv_sec) +
+                         std::chrono::nanoseconds(status.st_ctim.tv_nsec);
+    return changed > start_of_command.time_since_epoch();
+}
+
+// Keeps git from finding the user's repository if it runs in the cache, which may lie inside that
+// repository. A build that asks git for the root would compile the change's files.
+void hide_repository_from_cache() {
+    constexpr const char* variable = "GIT_CEILING_DIRECTORIES";
+    const std::string cache = fs::weakly_canonical(BuildCache::folder());
+    const char* const others = std::getenv(variable);
+    if (others != nullptr && std::string_view(others).starts_with(cache)) return;
+    ::setenv(variable, (others == nullptr ? cache : cache + ":" + others).c_str(), 1);
+}
+
+// Tells the programs that start from now on where the change and its copies are. Only an
+// interpreter knows what it has loaded, so the kit for Python checks that an older version has none
+// of them.
+void announce_change(const fs::path& folder) {
+    ::setenv("WHITEWATER_CHANGE", fs::weakly_canonical(folder).c_str(), 1);
+    ::setenv("WHITEWATER_COPIES", fs::weakly_canonical(BuildCache::folder()).c_str(), 1);
+}
+
+// Returns shell code that points each variable that names a path of the change, as CI_PROJECT_DIR
+// does, at that path in the copy, if the copy has it.
+std::string variables_for_copy(const fs::path& folder, const ProjectCopy& copy) {
+    std::string code;
+    std::error_code ignored;
+    for (char** variable = environ; *variable != nullptr; ++variable) {
+        const std::string_view pair = *variable;
+        const std::string_view name = pair.substr(0, pair.find('='));
+        const fs::path value = pair.substr(std::min(name.size() + 1, pair.size()));
+        if (!value.is_absolute() || name == "HOME" || name == "PWD") continue;
+        const fs::path below = fs::relative(value, folder, ignored);
+        const fs::path in_copy = fs::weakly_canonical(copy.folder() / below, ignored);
+        if (!below.empty() && is_within(in_copy, copy.top()) && fs::exists(in_copy, ignored))
+            code += fmt::format("export {}\n",
+                                shell_word(fmt::format("{}={}", name, in_copy.string())));
+    }
+    return code;
+}
+
+// Returns a symbolic link among the files that leads into `folder`, or else an empty string.
+std::string link_into(const fs::path& folder, const CopyPlan& files) {
+    for (const auto& [name, file] : files)
+        if (fs::is_symlink(file) && fs::read_symlink(file).is_absolute() &&
+            is_within(fs::weakly_canonical(file), folder))
+            return name;
+    return {};
+}
+
+// Returns a shared library in `folder` that both versions would load, or else an empty string. That
+// happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.
+std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
+    std::error_code ignored;
+    for (const std::string& file : libraries_of_both(change, base))
+        if (is_within(fs::weakly_canonical(file, ignored), folder)) return file;
+    return {};
+}
+
+// Returns a shared library that both versions would load, and that has changed since this command
+// began, or else an empty string. That happens if both builds install to one place.
+std::string rebuilt_file_of_both(const Guest& change, const Guest& base) {
+    // The cache has one file for two builds that give the same bytes.
+    const fs::path cache = fs::absolute(BuildCache::folder()) / "";
+    for (const std::string& file : libraries_of_both(change, base))
+        if (!file.starts_with(cache.native()) && has_changed_since_start(file)) return file;
+    return {};
+}
+
+}  // namespace
 
 namespace fs = std::filesystem;
 using scenarios::Project;

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "scenarios/triage/project/project.hpp"
-#include "tools/whitewater/campaign/versions/base_files.hpp"
 #include "tools/whitewater/campaign/options/simulation_options.hpp"
+#include "tools/whitewater/campaign/versions/base_files.hpp"
 
 namespace whitewater::tools {
 

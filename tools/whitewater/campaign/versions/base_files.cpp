@@ -10,8 +10,8 @@
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/adapters/build/build_cache.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/shell.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "sim/base/hash.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/plan/source_hash.hpp"
 #include "tools/whitewater/support/files.hpp"

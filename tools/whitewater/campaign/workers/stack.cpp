@@ -16,7 +16,7 @@
 #include <span>
 
 #include "scenarios/verdict/crash.hpp"
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

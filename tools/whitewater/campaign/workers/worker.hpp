@@ -41,7 +41,7 @@
 //   4. With seed 9, n1 waits for a lock. After 3 s, D is killed, and worker E starts on 9-16.
 //   5. Seed 9 sleeps again, so it fails as a hang. Worker F runs 10-16, and then 17 is returned.
 //
-// If the adapter is a separate program, workers outlive their batches (persistent_workers.hpp), and
+// If the adapter is a separate program, workers outlive their batches (pool.hpp), and
 // a pool may cancel a batch that it no longer needs. A worker that dies in a canceled batch is
 // replaced, and no seed gets the blame.
 #pragma once

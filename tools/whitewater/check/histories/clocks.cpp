@@ -8,7 +8,7 @@
 #include <optional>
 #include <string_view>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

@@ -5,29 +5,82 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <string>
 #include <system_error>
+#include <vector>
 
+#include "kv/linearizability/history/history.hpp"
+#include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/verdict.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/check/histories/clocks.hpp"
 #include "tools/whitewater/check/histories/guesses.hpp"
 #include "tools/whitewater/check/histories/initial_value.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
-#include "tools/whitewater/check/histories/long_values.hpp"
 #include "tools/whitewater/check/histories/reading_report.hpp"
 #include "tools/whitewater/check/histories/replies.hpp"
-#include "tools/whitewater/check/histories/spellings.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 #include "tools/whitewater/check/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
-#include "tools/whitewater/support/output/destination.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
+
+namespace {
+
+// Shows where two long values differ, because their short forms may look the same.
+
+std::string excerpt_around(std::string_view text, std::size_t position) {
+    constexpr std::size_t context = 16;
+    const std::string_view start = utf8_prefix(text, position);
+    return printable(fmt::format("...{}{}...", utf8_suffix(start, context),
+                                 utf8_prefix(text.substr(start.size()), context)));
+}
+
+// Returns a sentence for each such pair among the values of these operations, but only a few.
+std::vector<std::string> hidden_differences(const linearizability::Log& log,
+                                            const std::vector<std::size_t>& operations) {
+    constexpr std::size_t most_sentences = 3;
+    struct Seen {
+        std::string text;
+        int line = 0;
+    };
+    std::map<std::string, Seen> first_by_short_form;
+    std::set<std::string> texts;
+    std::vector<std::string> sentences;
+    const auto look_at = [&](const linearizability::Datum& value, int line) {
+        const std::string text = text_of(value);
+        if (!texts.insert(text).second || sentences.size() == most_sentences) return;
+        const auto [entry, is_first] = first_by_short_form.try_emplace(
+            linearizability::describe(linearizability::ValueView(text)), Seen{text, line});
+        if (is_first) return;
+        const Seen& other = entry->second;
+        const auto position = static_cast<std::size_t>(
+            std::mismatch(text.begin(), text.end(), other.text.begin(), other.text.end()).first -
+            text.begin());
+        sentences.push_back(fmt::format("line {} has {}, but line {} has {}",
+                                        log.place_of(other.line).line,
+                                        excerpt_around(other.text, position),
+                                        log.place_of(line).line, excerpt_around(text, position)));
+    };
+    for (const std::size_t index : operations) {
+        const linearizability::Logged& operation = log.operations[index];
+        for (const auto& [value, line] : {std::pair(operation.argument, operation.call_line),
+                                          std::pair(operation.result, operation.end_line)}) {
+            look_at(value, line);
+            for (const linearizability::Datum& item : value.items) look_at(item, line);
+        }
+    }
+    return sentences;
+}
+
+}  // namespace
 
 using linearizability::Log;
 

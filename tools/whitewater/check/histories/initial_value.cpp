@@ -6,9 +6,9 @@
 #include <algorithm>
 
 #include "kv/linearizability/explain/observed.hpp"
+#include "sim/base/text.hpp"
 #include "tools/importers/histories/parse_data.hpp"
-#include "sim/base/printable.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 

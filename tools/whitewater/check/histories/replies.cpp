@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-#include "kv/linearizability/models/logged_words.hpp"
+#include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/model_checker.hpp"
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/histories/store_history.hpp"

@@ -4,11 +4,11 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/explain/events/words.hpp"
-#include "scenarios/verdict/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "sim/base/printable.hpp"
-#include "tools/whitewater/check/traces/check.hpp"
+#include "scenarios/verdict/findings.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/check/server_logs/judge.hpp"
+#include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

@@ -8,13 +8,13 @@
 
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
+#include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/substance.hpp"
-#include "scenarios/verdict/void_checks.hpp"
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
 
 namespace whitewater::tools {

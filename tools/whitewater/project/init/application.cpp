@@ -2,9 +2,10 @@
 #include "tools/whitewater/project/init/application.hpp"
 
 #include <fmt/format.h>
+
 #include <filesystem>
 
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 

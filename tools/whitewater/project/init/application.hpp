@@ -4,7 +4,7 @@
 #include "sim/base/result.hpp"
 #include "tools/whitewater/project/init/dependencies.hpp"
 #include "tools/whitewater/project/init/go_packages.hpp"
-#include "tools/whitewater/project/init/templates.hpp"
+#include "tools/whitewater/project/init/languages.hpp"
 
 namespace whitewater::tools::init {
 

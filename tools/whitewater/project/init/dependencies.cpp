@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <vector>
 
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 
 namespace whitewater::tools::init {

@@ -8,7 +8,7 @@
 #include <tuple>
 #include <vector>
 
-#include "sim/base/lines.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/project/init/sources.hpp"
 #include "tools/whitewater/support/files.hpp"
 

@@ -1,13 +1,15 @@
-// The languages that `init` knows, which are the rows of guests/skeletons/languages.json.
+// The languages that `init` knows, which are the rows of guests/skeletons/languages.json, and the
+// templates of their files.
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "sim/base/result.hpp"
-#include "tools/whitewater/support/output/words.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools::init {
 
@@ -41,5 +43,29 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind);
 
 // Returns the folder with a solution of MIT's Raft lab, here or below, or else an empty string.
 std::string folder_of_lab();
+
+// A plan of new files, and the templates in guests/ from which they are made.
+
+struct NewProject {
+    TextPairs files;    // relative paths and contents; the last is whitewater.toml
+    std::string about;  // a sentence that says which Raft `whitewater test` will run
+    std::vector<std::string> next_steps;
+    std::string guide;                    // a page of the manual
+    TextPairs links{};                    // the path of each, and the folder that it leads to
+    bool builds_at_once = false;          // because the build may have a question for the user
+    std::vector<std::string> programs{};  // those of `files` that must be executable
+};
+
+// Returns a file of guests/, with the changes made in their order.
+Result<std::string> changed_copy(const std::filesystem::path& source, const TextPairs& changes);
+
+// Adds whitewater.toml. The template `kind` has its lines about the Raft.
+Result<NewProject> with_settings(NewProject project, const std::string& kind, TextPairs values);
+
+// Returns the value of `known-bugs` for a bundled adapter, such as "@etcd".
+std::string known_bugs_of(const std::string& adapter);
+
+// Returns true if the path can stand in double quotes for the shell, within single quotes for TOML.
+bool fits_in_settings(const std::string& path);
 
 }  // namespace whitewater::tools::init

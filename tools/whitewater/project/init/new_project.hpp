@@ -6,7 +6,7 @@
 
 #include "sim/base/result.hpp"
 #include "tools/whitewater/adapters/build/manifest.hpp"
-#include "tools/whitewater/project/init/templates.hpp"
+#include "tools/whitewater/project/init/languages.hpp"
 
 namespace whitewater::tools::init {
 
@@ -19,5 +19,12 @@ Result<std::optional<LibraryManifest>> recognize_library();
 // adapter we ship uses that adapter, and a solution of MIT's lab needs none. Any other project gets
 // the files that fit its sources. A `language` or a special `kind` turns these guesses off.
 Result<NewProject> plan_project(const std::string& language, SkeletonKind kind);
+
+// Makes a shipped adapter the project's own, for `init --own-adapter`.
+
+// Returns a copy of the adapter that ./whitewater.toml names, and that file with only its value of
+// `raft` changed. Without that file, it starts from what a plain `init` would write. It writes
+// nothing.
+Result<NewProject> plan_own_adapter();
 
 }  // namespace whitewater::tools::init

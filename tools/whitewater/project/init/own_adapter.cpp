@@ -1,5 +1,5 @@
 // Copies the sources of a shipped adapter, and points whitewater.toml to the copy.
-#include "tools/whitewater/project/init/own_adapter.hpp"
+#include "tools/whitewater/project/init/new_project.hpp"
 
 #include <fmt/format.h>
 

@@ -8,13 +8,12 @@
 
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/project/keep/describe_bug.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
-#include "tools/whitewater/support/output/held_signals.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {

@@ -6,7 +6,7 @@
 #include "tools/whitewater/project/test/baseline.hpp"
 
 #include "sim/base/hash.hpp"
-#include "tools/whitewater/campaign/options/json_input.hpp"
+#include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 namespace whitewater::tools {
 

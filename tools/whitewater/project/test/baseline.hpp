@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "scenarios/triage/causes/rate.hpp"
+#include "scenarios/triage/causes/cause.hpp"
 #include "tools/whitewater/campaign/runs/runs.hpp"
 
 namespace whitewater::tools {

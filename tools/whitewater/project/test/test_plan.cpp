@@ -6,13 +6,13 @@
 #include <filesystem>
 #include <random>
 
-#include "scenarios/report/markdown/course_lab.hpp"
-#include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/adapters/pipe.hpp"
+#include "scenarios/language/parse/suggest.hpp"
+#include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/verdict/tally.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
-#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/outputs.hpp"

@@ -5,20 +5,64 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <vector>
 
 #include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/triage/known_causes.hpp"
 #include "scenarios/verdict/findings.hpp"
+#include "tools/whitewater/campaign/plan/plan.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/summarize/bug_sightings.hpp"
+#include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/project/test/change_summary.hpp"
-#include "tools/whitewater/project/test/kept_entries.hpp"
 #include "tools/whitewater/project/test/unreached.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 
 namespace {
+
+// The summary's entries for the failures that `whitewater keep` has saved: known, gone, or back.
+
+ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
+    const scenarios::KeptFailure& kept = *status.kept;
+    ListedFailure entry{.status = ListedFailure::Status::is_new,
+                        .finding = kept.examples.front().finding,
+                        .runs = status.runs,
+                        .folder = kept.folder};
+    if (status.failing) {
+        entry.command = "whitewater replay --explain " + shell_word(status.failing->folder);
+        entry.needs = scenarios::main_ingredient_phrases(status.failing->cause.needs);
+    }
+    if (!kept.entry) {
+        entry.finding = status.failing->finding;  // today's, and not the saved one
+        entry.notes.emplace_back("It is kept without [[known]], so it must pass.");
+        return entry;
+    }
+    entry.status = status.is_gone ? ListedFailure::Status::gone : ListedFailure::Status::known;
+    entry.reason = kept.entry->reason.text;
+    entry.link = kept.entry->link.text;
+    if (!status.is_gone && !status.failing)
+        entry.notes.emplace_back(
+            "It is unknown whether it is gone, because none of its runs got that far.");
+    return entry;
+}
+
+// A kept failure without a [[known]] entry must pass, so it is listed only if it fails again, and
+// then as new.
+std::vector<ListedFailure> listed_kept(const scenarios::KnownCauses& known, const Plan& plan) {
+    std::vector<ListedFailure> entries;
+    for (const scenarios::KeptStatus& status : known.statuses()) {
+        if (!status.kept->entry && !status.failing) continue;
+        ListedFailure& entry = entries.emplace_back(entry_for_kept(status));
+        add_other_ids_and_scenarios(status.ids, status.scenarios, plan, entry);
+        // The reruns of a kept failure count as a scenario that is named after its folder.
+        std::erase(entry.other_scenarios, status.kept->folder);
+    }
+    return entries;
+}
 
 using Status = ListedFailure::Status;
 

@@ -6,8 +6,8 @@
 #include "scenarios/verdict/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
-#include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
 
 namespace whitewater::tools {

@@ -6,13 +6,15 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
+#include <charconv>
 #include <cstdio>
 #include <cstring>
 #include <filesystem>
+#include <system_error>
 #include <utility>
 
-#include "tools/whitewater/support/output/destination.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
 
 namespace whitewater::tools {
@@ -141,6 +143,82 @@ bool FileWriter::is_ended() {
     fail();
     discard();
     return true;
+}
+
+// Follows links one at a time, because the last one may lead to a file that doesn't exist yet.
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr int most_links = 40;  // more than this is a cycle
+
+// Follows one link. Returns false if the path isn't a link.
+bool follow(fs::path& path) {
+    std::error_code none;
+    if (!fs::is_symlink(path, none)) return false;
+    const fs::path target = fs::read_symlink(path, none);
+    path = target.is_absolute() ? target : path.parent_path() / target;
+    return true;
+}
+
+}  // namespace
+
+fs::path end_of_links(fs::path path) {
+    std::error_code none;
+    for (int i = 0; i < most_links && follow(path); ++i) {
+    }
+    return fs::weakly_canonical(fs::absolute(path, none), none);
+}
+
+// Linux lists the open files of a process as links in /proc/PID/fd.
+int descriptor_named(fs::path path) {
+    const fs::path open_files = fmt::format("/proc/{}/fd", ::getpid());
+    std::error_code none;
+    for (int i = 0; i < most_links; ++i) {
+        const fs::path folder = fs::weakly_canonical(fs::absolute(path, none).parent_path(), none);
+        if (folder == open_files) {
+            const std::string name = path.filename();
+            int number = -1;
+            std::from_chars(name.data(), name.data() + name.size(), number);
+            return number;
+        }
+        if (!follow(path)) break;
+    }
+    return -1;
+}
+
+// Blocks signals and looks at those that wait.
+
+namespace {
+
+constexpr std::array ending_signals = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
+
+bool ends_program(int signal) {
+    struct sigaction action {};
+    return ::sigaction(signal, nullptr, &action) == 0 && action.sa_handler == SIG_DFL;
+}
+
+}  // namespace
+
+HeldSignals::HeldSignals() {
+    sigset_t held;
+    sigemptyset(&held);
+    for (const int signal : ending_signals) sigaddset(&held, signal);
+    ::sigprocmask(SIG_BLOCK, &held, &before_);
+}
+
+HeldSignals::~HeldSignals() {
+    ::sigprocmask(SIG_SETMASK, &before_, nullptr);
+}
+
+bool HeldSignals::will_end_program() const {
+    sigset_t pending;
+    if (::sigpending(&pending) != 0) return false;
+    return std::any_of(ending_signals.begin(), ending_signals.end(), [&](int signal) {
+        return sigismember(&pending, signal) == 1 && sigismember(&before_, signal) == 0 &&
+               ends_program(signal);
+    });
 }
 
 }  // namespace whitewater::tools

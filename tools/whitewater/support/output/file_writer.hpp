@@ -3,14 +3,33 @@
 
 #include <sys/stat.h>
 
+#include <csignal>
 #include <cstddef>
+#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
 
-#include "tools/whitewater/support/output/held_signals.hpp"
-
 namespace whitewater::tools {
+
+// Delays Ctrl-C while a temporary file exists.
+
+// Holds back the signals that end a program. Those that arrived take effect when this object is
+// destroyed.
+class HeldSignals {
+  public:
+    HeldSignals();
+    ~HeldSignals();
+    HeldSignals(const HeldSignals&) = delete;
+    HeldSignals& operator=(const HeldSignals&) = delete;
+
+    // Returns whether a signal has arrived that will end the program. Then clean up soon. Signals
+    // that the program handles itself don't count.
+    bool will_end_program() const;
+
+  private:
+    sigset_t before_{};
+};
 
 // Writes to a temporary file in the same folder. commit() puts it in the place of the old file. So
 // a full disk, a crash, or Ctrl-C leaves the old contents or the new ones. The new file gets the
@@ -50,5 +69,14 @@ class FileWriter {
     std::size_t bytes_ = 0;
     std::optional<HeldSignals> signals_;  // while there is a temporary file
 };
+
+// Finds out where a file name leads.
+
+// Follows links and returns the final path. The file need not exist.
+std::filesystem::path end_of_links(std::filesystem::path path);
+
+// Returns the number of the open file that a name such as /dev/stdout or /dev/fd/3 stands for, or
+// -1 for other names.
+int descriptor_named(std::filesystem::path path);
 
 }  // namespace whitewater::tools

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <type_traits>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::tools {
 

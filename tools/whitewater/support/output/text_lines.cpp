@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "sim/base/lines.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::tools {

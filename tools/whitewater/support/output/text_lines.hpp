@@ -7,9 +7,17 @@
 #include <string_view>
 #include <vector>
 
-#include "tools/whitewater/support/output/words.hpp"
+#include "scenarios/explain/events/words.hpp"
 
 namespace whitewater::tools {
+
+// The words of a command line.
+
+using Words = std::vector<std::string>;
+
+// NOLINTBEGIN(misc-unused-using-decls): the files that include this one use them
+using scenarios::shell_word;
+// NOLINTEND(misc-unused-using-decls)
 
 // Splits the text at each separator. A separator at its end adds no empty piece.
 std::vector<std::string> split_at_each(std::string_view text, char separator);

@@ -8,11 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/base/lines.hpp"
-#include "sim/base/printable.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/traces/diff/diff.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
+#include "tools/whitewater/traces/diff/diff.hpp"
 
 namespace whitewater::tools {
 

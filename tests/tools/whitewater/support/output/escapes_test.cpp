@@ -1,7 +1,7 @@
 // No command prints control characters that come from a file, a file name, or an argument.
 #include <gtest/gtest.h>
 
-#include "sim/base/printable.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tests/tools/whitewater/support.hpp"
 

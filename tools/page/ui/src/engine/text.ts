@@ -12,7 +12,7 @@ export function bytesToText(bytes: Uint8Array | undefined): string {
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 // Returns text for display. Keeps valid UTF-8, but escapes control characters and characters that
-// change the writing direction. Follows sim/base/printable.hpp.
+// change the writing direction. Follows sim/base/text.hpp.
 export function printable(text: string): string {
   if (/^[\x20-\x7e]*$/.test(text)) return text;
   const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0));
