@@ -26,7 +26,6 @@ void write_save(ww_harness* /*self*/, const ww_save* save) {
     for (std::size_t i = 0; i < save->key_count; ++i)
         frame << save->keys[i].key << save->keys[i].value;
     frame << save->keeps_log << save->compact_index;
-    if (save->snapshot_member_count == 0) return;  // an older Whitewater refuses the list
     frame << save->snapshot_member_count;
     for (std::size_t i = 0; i < save->snapshot_member_count; ++i)
         frame << save->snapshot_members[i].id << save->snapshot_members[i].voter;

@@ -115,8 +115,7 @@ type Harness struct {
 	diskFaults DiskFaults
 	fileFaults []FileFault
 
-	headerVersion uint64 // the version of whitewater.h that Whitewater has
-	reportsPanics bool   // a panic in this step can be sent as a Crash
+	reportsPanics bool // a panic in this step can be sent as a Crash
 }
 
 // Save writes to disk.
@@ -128,10 +127,7 @@ func (h *Harness) Send(to uint64, m Message) {
 	h.out.numbers(m.Term, m.Index, m.AfterSave).text(m.Text)
 	h.out.numbers(m.LastTerm, m.PrevIndex, m.PrevTerm, m.CommitIndex)
 	if m.ChunkOffset|m.ChunkEnd|m.SnapshotSize != 0 || m.IsRetransmission {
-		h.out.numbers(m.ChunkOffset, m.ChunkEnd, m.SnapshotSize)
-	}
-	if m.IsRetransmission { // an older Whitewater refuses the field
-		h.out.flag(true)
+		h.out.numbers(m.ChunkOffset, m.ChunkEnd, m.SnapshotSize).flag(m.IsRetransmission)
 	}
 	h.out.end()
 }
@@ -200,11 +196,7 @@ func (h *Harness) Flush() { h.pipe.write(h.out.take()) }
 
 // writeSave writes one of the three frames that hold a save.
 func (h *Harness) writeSave(letter byte, s *Save) {
-	h.out.begin(letter).save(s)
-	if len(s.SnapshotMembers) > 0 && h.headerVersion >= 14 { // an older Whitewater refuses them
-		h.out.members(s.SnapshotMembers)
-	}
-	h.out.end()
+	h.out.begin(letter).save(s).members(s.SnapshotMembers).end()
 }
 
 func (out *writer) save(s *Save) *writer {

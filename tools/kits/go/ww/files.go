@@ -132,21 +132,10 @@ func (h *Harness) Halt(reason string) { h.out.begin('B').text(reason).end() }
 
 // Unobservable ends the run without a finding against the library, because the adapter can't report
 // one of its calls to the simulation.
-func (h *Harness) Unobservable(sentence string) {
-	if h.headerVersion < 6 {
-		h.Fail(sentence)
-		return
-	}
-	h.out.begin('E').text(sentence).end()
-}
+func (h *Harness) Unobservable(sentence string) { h.out.begin('E').text(sentence).end() }
 
-// Warn adds a warning to the result of the run. It does nothing if Whitewater's protocol is older
-// than version 6.
-func (h *Harness) Warn(sentence string) {
-	if h.headerVersion >= 6 {
-		h.out.begin('C').text(sentence).end()
-	}
-}
+// Warn adds a warning to the result of the run.
+func (h *Harness) Warn(sentence string) { h.out.begin('C').text(sentence).end() }
 
 // failure writes the text of an error. Only nil gives an empty text, which means success.
 func (out *writer) failure(err error) *writer {

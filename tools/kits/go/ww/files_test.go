@@ -1,4 +1,4 @@
-// Tests the frames of header versions 6 and 11, and that an older Whitewater gets none of them.
+// Tests the frames about a server's own files.
 
 package ww
 
@@ -6,20 +6,6 @@ import (
 	"errors"
 	"testing"
 )
-
-func TestOnlyAnAdapterThatNeedsVersion6DeclaresIt(t *testing.T) {
-	expectEqual(t, Raft{Supports: LearnersNeverStand | Priorities}.headerVersion(), uint64(5))
-	expectEqual(t, Raft{Supports: SupportsFiles}.headerVersion(), uint64(6))
-	expectEqual(t, Raft{Supports: SupportsShutdown}.headerVersion(), uint64(6))
-}
-
-func TestOlderWhitewaterGetsNoWarning(t *testing.T) {
-	for version, size := range map[uint64]int{5: 0, 6: 14} {
-		h := &Harness{out: &writer{}, headerVersion: version}
-		h.Warn("x")
-		expectEqual(t, len(h.out.take()), size)
-	}
-}
 
 func TestErrorWithoutAMessageIsNoPromise(t *testing.T) {
 	for _, err := range []error{nil, errors.New("")} {
@@ -40,24 +26,10 @@ func helloOf(raft Raft) string {
 	return string(out.take())
 }
 
-func TestOnlyAnAdapterThatNeedsVersion11DeclaresIt(t *testing.T) {
-	expectEqual(t, uint64(SupportsFileFaults), uint64(1)<<31)
-	expectEqual(t, uint64(DiskIsDamaged), uint64(128))
-	expectEqual(t, Raft{Supports: SupportsFileFaults - 1}.headerVersion(), uint64(8))
-	for _, raft := range []Raft{
-		{Supports: SupportsFileFaults}, {Checked: CheckedFiles{Meta: "c"}}, {RotOption: "rot"}} {
-		expectEqual(t, raft.headerVersion(), uint64(11))
-	}
-}
-
 func TestHelloEndsWithTheCheckedFilesAndTheirOption(t *testing.T) {
-	hello := helloOf(checkedRaft.offeredTo(11))
+	hello := helloOf(checkedRaft)
 	end := new(writer).text("a *.b").text("c").text("d").text("rot").text("").data
 	expectEqual(t, hello[len(hello)-len(end):], string(end))
-}
-
-func TestOlderWhitewaterHearsNothingOfDamage(t *testing.T) {
-	expectEqual(t, helloOf(checkedRaft.offeredTo(10)), helloOf(Raft{Supports: SupportsFiles}))
 }
 
 func TestPatternMatchesTheWholePath(t *testing.T) {

@@ -198,55 +198,9 @@ type Option struct {
 // Quorum says how many votes a candidate needs, and how many copies an entry.
 type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 
-// headerVersion returns the oldest version of whitewater.h that has all that the adapter declares,
-// because an older Whitewater refuses a later one.
-func (r Raft) headerVersion() uint64 {
-	if r.Needs >= NeedsDistinctTimes {
-		return 13
-	}
-	if r.Supports >= SupportsForcedCluster {
-		return 12
-	}
-	if r.Supports >= SupportsFileFaults || r.Checked != (CheckedFiles{}) || r.RotOption != "" {
-		return 11
-	}
-	if r.Supports >= FormsCluster || r.Needs >= NeedsThreeVoters {
-		return 8
-	}
-	if r.Supports >= OwnState || r.Needs >= NeedsNewProcess || r.Requests != 0 ||
-		len(r.Operations) > 0 || r.MinHeartbeatsPerElection != 0 {
-		return 7
-	}
-	if r.Supports >= SupportsFiles || r.FilesOption != "" {
-		return 6
-	}
-	if r.Supports >= ResumesTerm {
-		return 5
-	}
-	if r.Supports >= SupportsLateApplying || r.Needs >= NeedsRetirement {
-		return 4
-	}
-	return 3
-}
-
-// offeredTo returns the description for a Whitewater with this version of whitewater.h. One before
-// version 12 can't force a new cluster, and one before 11 can't damage files or fail a single one.
-// So the adapter runs there without those.
-func (r Raft) offeredTo(headerVersion uint64) Raft {
-	if headerVersion < 12 {
-		r.Supports &^= SupportsForcedCluster
-	}
-	if headerVersion < 11 {
-		r.Supports &^= SupportsFileFaults
-		r.Checked, r.RotOption = CheckedFiles{}, ""
-	}
-	return r
-}
-
-// write sends the hello, the frame `H` in tools/docs/formats.md. It leaves out the fields of later
-// header versions than it declares, which an older Whitewater wouldn't expect.
+// write sends the hello, the frame `H` in tools/docs/formats.md.
 func (r Raft) write(out *writer) {
-	const pipeVersion = 1
+	const pipeVersion, headerVersion = 1, 14
 	const labPartsShift = 60 // the flags of whitewater.h leave the highest bits of `supports` free
 	supports := uint64(r.Supports) | r.FinishedLabParts<<labPartsShift
 	if r.NextLabPartFails {
@@ -254,7 +208,7 @@ func (r Raft) write(out *writer) {
 	}
 	out.begin('H').numbers(pipeVersion).text(r.Name).text(r.Version)
 	out.numbers(supports, uint64(r.Needs), uint64(r.MinElectionTimeout.Milliseconds()))
-	out.flag(r.FirstEntry != nil).numbers(r.headerVersion(), uint64(r.Obeys))
+	out.flag(r.FirstEntry != nil).numbers(headerVersion, uint64(r.Obeys))
 	out.numbers(uint64(r.MinHeartbeatInterval.Milliseconds()), uint64(len(r.Options)))
 	for _, option := range r.Options {
 		out.text(option.Name).text(option.Values)
@@ -263,17 +217,10 @@ func (r Raft) write(out *writer) {
 	for _, quorum := range r.Quorums {
 		out.numbers(quorum.Voters, quorum.ToElect, quorum.ToCommit)
 	}
-	if r.headerVersion() >= 6 {
-		out.text(r.FilesOption)
-	}
-	if r.headerVersion() >= 7 {
-		out.numbers(uint64(r.Requests)).text(strings.Join(r.Operations, " "))
-		out.numbers(r.MinHeartbeatsPerElection)
-	}
-	if r.headerVersion() >= 11 {
-		const saveErrorsOption = "" // this kit doesn't ask for the errors of saves
-		out.text(r.Checked.Log).text(r.Checked.Meta).text(r.Checked.Snapshot)
-		out.text(r.RotOption).text(saveErrorsOption)
-	}
+	out.text(r.FilesOption).numbers(uint64(r.Requests)).text(strings.Join(r.Operations, " "))
+	out.numbers(r.MinHeartbeatsPerElection)
+	const saveErrorsOption = "" // this kit doesn't ask for the errors of saves
+	out.text(r.Checked.Log).text(r.Checked.Meta).text(r.Checked.Snapshot)
+	out.text(r.RotOption).text(saveErrorsOption)
 	out.end()
 }

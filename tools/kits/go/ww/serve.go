@@ -43,11 +43,10 @@ func Serve(raft Raft, start func(*Harness, *Start) Server) {
 	servers := map[uint64]Server{}
 	for {
 		letter, in := h.pipe.read()
-		h.reportsPanics = h.headerVersion >= 5 && (letter == 'B' || letter == 'E')
+		h.reportsPanics = letter == 'B' || letter == 'E'
 		switch letter {
 		case 'H':
-			_, h.headerVersion = in.number(), in.number()
-			raft.offeredTo(h.headerVersion).write(out)
+			raft.write(out)
 		case 'I':
 			entry := raft.FirstEntry(in.members())
 			out.begin('I').entry(entry).end()

@@ -73,10 +73,6 @@ type Observation struct {
 // Observe reports bytes that Whitewater compares across servers and their starts. Any adapter may
 // call it, even without OwnState.
 func (h *Harness) Observe(o Observation) {
-	if h.headerVersion < 7 {
-		h.Unobservable("the adapter reports observations, which need a newer Whitewater")
-		return
-	}
 	h.out.begin('V').text(o.Sequence).numbers(o.Position).bytes(o.Data)
 	h.out.numbers(o.Subscriber, o.From).flag(o.IsProgress).end()
 }

@@ -181,8 +181,8 @@ class Disk:
             counted(text(checked.instance("a key", key, str)) + checked.data(f"keys[{key!r}]", data)
                     for key, data in keys.items()),
             pack(bool(keeps_log)), checked.number("compact_index", compact_index),
-            b"" if snapshot_members is None  # an older Whitewater refuses the list
-            else counted(encode_members("snapshot_members", snapshot_members)))
+            counted(() if snapshot_members is None
+                    else encode_members("snapshot_members", snapshot_members)))
         self._snapshot = snapshot or self._snapshot
         if snapshot and not keeps_log:
             self._begin_after(snapshot)

@@ -121,10 +121,8 @@ public final class Save {
     frame.put(keys.size());
     keys.forEach((name, value) -> frame.put(name).put(value));
     frame.put(keepsLog).put(compactIndex);
-    if (!snapshotMembers.isEmpty()) { // an older Whitewater refuses the list
-      frame.put(snapshotMembers.size());
-      snapshotMembers.forEach(member -> member.write(frame));
-    }
+    frame.put(snapshotMembers.size());
+    snapshotMembers.forEach(member -> member.write(frame));
     guard.act(frame);
   }
 
