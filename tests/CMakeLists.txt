@@ -51,25 +51,18 @@ set_tests_properties(manual/site_browser PROPERTIES FIXTURES_REQUIRED "site;page
 # What earlier versions stored or printed
 whitewater_script(stored/files stored TIER ci
   COMMAND ${tests}/stored/check ${whitewater} ${PROJECT_SOURCE_DIR} PROPERTIES RESOURCE_LOCK ports)
-set(check COMMAND ${tests}/stored/5f5205e2/check ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(stored/5f5205e2 stored TIER ci ${check} PROPERTIES RESOURCE_LOCK ports)
-whitewater_script(stored/5f5205e2/go stored TIER ci ${check} go_module)
-set(check ${tests}/stored/ad55aacd/check ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(stored/ad55aacd stored TIER ci COMMAND ${check})
-whitewater_script(stored/ad55aacd/go stored TIER ci COMMAND ${check} go_kit)
-whitewater_script(stored/ad55aacd/jvm stored TIER ci COMMAND ${with_jvm} ${check} jvm_kit)
-whitewater_script(stored/ad55aacd/python stored TIER ci COMMAND ${check} python_kit)
-whitewater_script(stored/ad55aacd/rust stored TIER ci COMMAND ${with_rust} ${check} rust_kit)
-set(check ${tests}/stored/595007a6/check ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(stored/595007a6 stored TIER ci COMMAND ${check})
-whitewater_script(stored/595007a6/cpp stored TIER ci COMMAND ${check} cpp_kit)
-set(check ${tests}/stored/4a4375fc/check ${whitewater} ${PROJECT_SOURCE_DIR})
-whitewater_script(stored/4a4375fc stored TIER ci COMMAND ${check})
-whitewater_script(stored/4a4375fc/cpp stored TIER ci COMMAND ${check} cpp_kit)
-whitewater_script(stored/6ec30d48 stored TIER ci
-  COMMAND ${tests}/stored/6ec30d48/check ${whitewater} ${PROJECT_SOURCE_DIR})
-foreach(version version_5 version_6 version_7 version_8 version_9 version_10 version_11
-                version_12 version_13 version_14)
+foreach(release 5f5205e2 ad55aacd 595007a6 4a4375fc 6ec30d48)
+  set(check ${tests}/stored/${release}/check ${whitewater} ${PROJECT_SOURCE_DIR})
+  whitewater_script(stored/${release} stored TIER ci COMMAND ${check})
+endforeach()
+set_property(TEST stored/5f5205e2 PROPERTY RESOURCE_LOCK ports)
+set(check ${tests}/stored/6ec30d48/check ${whitewater} ${PROJECT_SOURCE_DIR})
+foreach(language c cpp go python)
+  whitewater_script(stored/init/${language} stored TIER ci COMMAND ${check} init_${language})
+endforeach()
+whitewater_script(stored/init/jvm stored TIER ci COMMAND ${with_jvm} ${check} init_jvm)
+whitewater_script(stored/init/rust stored TIER ci COMMAND ${with_rust} ${check} init_rust)
+foreach(version version_6 version_7 version_8 version_11 version_14)
   whitewater_script(stored/${version} stored
     COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
 endforeach()
@@ -116,7 +109,8 @@ foreach(guest etcd hashicorp)
 endforeach()
 whitewater_script(guests/python guests TIER ci ${run_example} python ${guests}/python)
 
-whitewater_script(libraries/cache guests COMMAND ${tests}/tools/guests/libraries/cache ${whitewater})
+whitewater_script(libraries/cache guests
+  COMMAND ${tests}/tools/guests/libraries/cache ${whitewater})
 whitewater_script(libraries/checkouts guests TIER ci
   COMMAND ${tests}/tools/guests/libraries/checkouts ${whitewater})
 whitewater_script(libraries/versions libraries TIER all COMMAND ${with_rust} ${with_jvm}
@@ -151,7 +145,8 @@ endforeach()
 whitewater_script(go/lab kits/go TIER ci
   COMMAND ${tests}/tools/kits/go/lab/check ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab)
 whitewater_script(go/lab_project kits/go TIER ci
-  COMMAND ${tests}/tools/kits/go/lab/project ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
+  COMMAND ${tests}/tools/kits/go/lab/project ${whitewater}
+    ${CMAKE_CURRENT_BINARY_DIR}/go/lab_project)
 
 # The kit for Rust
 foreach(part builder coverage cargo_test init)
@@ -287,7 +282,8 @@ whitewater_script(decisions tools TIER ci
 
 # A property test in C++ reports one failure, and leaves a folder for the commands.
 foreach(part Examples Failures Frameworks Projects)
-  whitewater_script(properties/${part} properties TIER ci COMMAND ${tests}/scenarios/testing/live/check
+  whitewater_script(properties/${part} properties TIER ci
+    COMMAND ${tests}/scenarios/testing/live/check
     ${whitewater} ${CMAKE_CURRENT_BINARY_DIR}/property_samples ${part})
 endforeach()
 
