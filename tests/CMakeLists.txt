@@ -20,6 +20,7 @@ set(with_jvm ${PROJECT_SOURCE_DIR}/tools/dev/with-jvm)
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(Tree.HasNoCircles source COMMAND ${tests}/source/circles)
+whitewater_script(Tree.IsDescribed source COMMAND ${tests}/source/folders)
 whitewater_script(lint linters TIER ci COMMAND ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
 whitewater_script(lint/plain linters COMMAND ${tests}/source/lint/plain)
