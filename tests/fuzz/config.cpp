@@ -1,5 +1,5 @@
 // Fuzzes cluster.yaml. It is refused with the places of its mistakes, or a server can use it.
-#include "tools/server/machine/config.hpp"
+#include "tools/server/config/config.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/fuzz.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "kv/store/client.hpp"
 #include "kv/store/transaction.hpp"
-#include "tools/server/machine/config.hpp"
+#include "tools/server/config/config.hpp"
 #include "tools/server/machine/real_machine.hpp"
 
 namespace whitewater::server {

@@ -1,5 +1,5 @@
 // cluster.yaml: its settings, and the places of its mistakes.
-#include "tools/server/machine/config.hpp"
+#include "tools/server/config/config.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 // The commands of whitewater-server, and the options that they share.
 #pragma once
 
+#include "tools/server/config/config.hpp"
 #include "tools/server/grpc/channel.hpp"
-#include "tools/server/machine/config.hpp"
 #include "tools/whitewater/support/options.hpp"
 
 namespace whitewater::server {

@@ -3,9 +3,9 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
+#include "tools/server/config/spellings.hpp"
 #include "tools/server/etcd/api.pb.h"
 #include "tools/server/etcd/translation.hpp"
-#include "tools/server/machine/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {

@@ -3,8 +3,8 @@
 
 #include <map>
 
+#include "tools/server/config/config.hpp"
 #include "tools/server/disk/starts.hpp"
-#include "tools/server/machine/config.hpp"
 #include "tools/server/machine/peer_protocol.hpp"
 #include "tools/server/report/metrics.hpp"
 

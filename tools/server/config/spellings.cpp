@@ -1,5 +1,5 @@
 // The units, words, and prefixes that settings and options may have.
-#include "tools/server/machine/spellings.hpp"
+#include "tools/server/config/spellings.hpp"
 
 #include <fmt/format.h>
 #include <pwd.h>

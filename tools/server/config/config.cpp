@@ -1,5 +1,5 @@
 // Reads cluster.yaml, and names the place of each mistake.
-#include "tools/server/machine/config.hpp"
+#include "tools/server/config/config.hpp"
 
 #include <fmt/ranges.h>
 #include <yaml-cpp/yaml.h>
@@ -12,7 +12,7 @@
 #include "scenarios/language/quantity.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/server/machine/spellings.hpp"
+#include "tools/server/config/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::server {
