@@ -9,8 +9,8 @@
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
+#include "scenarios/verdict/findings.hpp"
 #include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
