@@ -3,7 +3,7 @@ cmake_minimum_required(VERSION 3.25)
 project(probes LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)  # the kit must export what it has to
-get_filename_component(root ../../.. ABSOLUTE)
+get_filename_component(root ../../../.. ABSOLUTE)
 include_directories(${root})
 
 include(FetchContent)

@@ -40,7 +40,7 @@ const listed = (page, section, group) => texts(page, `section:has(h2:has-text("$
 const linesOf = (name) => readFileSync(pathOf(name, 'results.jsonl'), 'utf8').trim().split('\n').map((line) => JSON.parse(line));
 
 function compile(adapter, name) {
-  execFileSync('cc', ['-shared', '-fPIC', '-I', join(root, 'raft/guest'), '-o', pathOf(name), join(root, 'tests/tools', adapter)]);
+  execFileSync('cc', ['-shared', '-fPIC', '-I', join(root, 'raft/guest'), '-o', pathOf(name), join(root, 'tests/tools/whitewater', adapter)]);
 }
 
 // Makes a campaign whose result for each seed is `resultOf(seed)`, and merges it.

@@ -14,7 +14,7 @@ using scenarios::Scenario;
 namespace {
 
 // The runs for each new process. Most runs take less time than starting one.
-constexpr std::uint64_t batch = 16;
+constexpr std::uint64_t scenarios_per_batch = 16;
 // Persistent workers get smaller batches, because a batch costs them no new process. Once the
 // shrinker accepts a scenario, the rest of its batch is wasted.
 constexpr std::uint64_t persistent_batch = 2;
@@ -33,7 +33,7 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
     PoolOptions pool_options{
-        .jobs = options_.jobs, .batch = batch, .report = [this](const Activity&) { report_(); }};
+        .jobs = options_.jobs, .batch = scenarios_per_batch, .report = [this](const Activity&) { report_(); }};
     // The limits on the work don't end a recording, but Ctrl-C does.
     pool_options.is_interrupted = options_.is_interrupted;
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
