@@ -139,7 +139,7 @@ Answer execute(const Transaction& transaction, Keyspace& keys);
 // Does the same. REQUIRES: the transaction changes nothing.
 Answer query(const Transaction& transaction, const Keyspace& keys);
 
-// -- codec.cpp ------------------------------------------------------------------------------------
+// -- transaction_codec.cpp ------------------------------------------------------------------------
 
 std::string encode(const Transaction& transaction);
 std::string encode(const Answer& answer);

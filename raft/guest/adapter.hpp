@@ -92,8 +92,6 @@ class Adapter {
     Bytes data_;
 };
 
-// An observer of everything that passes between the harness and one start of a server.
-
 // The number of functions in ww_harness. Code that handles each of them in its own way, such as the
 // pipe, asserts this number. So a new function doesn't compile until that code knows it.
 inline constexpr std::size_t harness_function_count =

@@ -14,8 +14,6 @@
 
 namespace whitewater::raft {
 
-// Tracks which writes to a file its syncs cover.
-
 // There is one sync at a time. A write that begins during a sync waits for the next one.
 class GroupCommit {
   public:

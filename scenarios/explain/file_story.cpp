@@ -22,8 +22,6 @@ namespace whitewater::kv {
 
 namespace {
 
-// Tells the files that hold a server's state from others, such as LevelDB's text file `LOG`.
-
 // We can't read a store's format. But a file counts if the store syncs it, or changes it for a
 // save. The paths must outlive this object.
 class StatePaths {

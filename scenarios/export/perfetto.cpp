@@ -19,6 +19,11 @@
 
 namespace whitewater::scenarios {
 
+using sim::Fact;
+using sim::Kind;
+using sim::Record;
+using sim::Trace;
+
 namespace {
 
 // Writes single events of Chrome's trace format as lines of JSON.
@@ -104,15 +109,6 @@ class PerfettoEvents {
     TextBuffer& buffer_;
     bool has_any_ = false;
 };
-
-}  // namespace
-
-using sim::Fact;
-using sim::Kind;
-using sim::Record;
-using sim::Trace;
-
-namespace {
 
 // Follows a trace from its beginning. Writes slices for roles, syncs, and operations, and counters
 // for the logs. A slice is written when it ends, cut to the selected time. The filter must select

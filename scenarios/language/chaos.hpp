@@ -86,8 +86,6 @@ struct Chaos {
     friend bool operator==(const Chaos&, const Chaos&) = default;
 };
 
-// The named chaos profiles: calm, rough, and brutal.
-
 // Returns the names of the profiles, mildest first.
 std::vector<std::string_view> profile_names();
 

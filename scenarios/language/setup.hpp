@@ -25,7 +25,7 @@
 
 namespace whitewater::scenarios {
 
-// The columns of the table of settings. The table itself is in setup.hpp.
+// The columns of the table of settings. The table itself follows them.
 
 // How a leader answers a get: through the log, with a read index, under a lease, or from its local
 // store. The last one is not linearizable and exists to demonstrate that.

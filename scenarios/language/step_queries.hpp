@@ -46,8 +46,6 @@ inline bool can_be_quality(const Action& action) {
            std::holds_alternative<Elect>(action);
 }
 
-// Lists the selectors of a fault step.
-
 // Returns the selectors in the order in which the step names them. A runner must resolve them
 // together, because `rest` depends on the others.
 std::vector<const Selector*> selectors_of(const FaultStep& step);

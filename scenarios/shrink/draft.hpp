@@ -31,8 +31,6 @@ Scenario scenario_of(const Draft& draft);
 // Removes the steps with an index in first..last - 1.
 Draft without_steps(const Draft& draft, std::size_t first, std::size_t last);
 
-// Simpler variants of a draft, which the shrinker tries one after another.
-
 // Each function returns drafts that differ from this one in one respect, the simplest first. They
 // need not be valid scenarios. Simplifying again and again always ends.
 

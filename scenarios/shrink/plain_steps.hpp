@@ -23,8 +23,6 @@ enum class Loads : std::uint8_t { kept, written_out };
 std::optional<Scenario> plain_steps(const Scenario& scenario, const sim::Trace& trace,
                                     const Finding& failure, Loads loads);
 
-// Writes what the liveness phase of a recorded run did as ordinary steps.
-
 // Returns drafts with `liveness off` that continue `plain` with steps for what the phase did up to
 // the failure. An operation from a step gets other random latencies than the phase's did, so a
 // draft may no longer fail. Therefore there are several, with different values and final waits.

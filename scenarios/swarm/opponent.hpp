@@ -20,8 +20,6 @@
 
 namespace whitewater::scenarios {
 
-// The steps that an opponent writes, and what it expects the cluster to look like after them.
-
 // The state that the opponent expects the cluster to be in after the steps so far.
 struct ExpectedCluster {
     struct ExpectedServer {

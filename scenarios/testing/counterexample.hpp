@@ -58,8 +58,6 @@ struct FailedTest {
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const FailedTest& test);
 
-// Tells the user that a failure is being shrunk, which may take minutes.
-
 // Prints a line to standard error every few seconds.
 class ShrinkProgress {
   public:

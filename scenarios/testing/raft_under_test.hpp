@@ -62,8 +62,6 @@ class FurtherKnownIds {
 
 namespace whitewater::test::detail {
 
-// Lets a test run the Raft that whitewater.toml names.
-
 // While this object lives, the project's Raft is under test, unless the program has chosen another.
 class ProjectRaft {
   public:

@@ -75,8 +75,6 @@ class TrialRepeater {
     std::uint64_t wasted_ = 0;
 };
 
-// The versions of the Raft with which the classifier can repeat a run.
-
 // Returns the budget for a comparison of which there are many, such as one for each failure of an
 // upgrade in a search.
 inline std::uint64_t brief_share_of(std::uint64_t budget) {

@@ -39,8 +39,6 @@ std::string exemption_lines(const std::vector<Exemption>& list);
 // Returns a JSON list of {"id", "what", "reason"}, with "remedy" and "under" unless they are empty.
 nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
 
-// The checks that mean nothing once too many servers have lost their disks.
-
 // Without a majority of intact disks, Raft promises neither to recover nor to keep acknowledged
 // writes. All other properties still hold, because no server starts with a lost disk.
 inline constexpr const char* void_checks = "durability and recovery";

@@ -71,8 +71,6 @@ inline constexpr std::array<std::string_view, 7> recovery_ids{
     "recovery.no_reads",      "recovery.open_request",
     "recovery.no_convergence"};
 
-// Names the subcase of a finding, and restores it from a file.
-
 // Returns the word for the JSON field "subcase".
 std::string_view name_of(Subcase subcase);
 

@@ -122,8 +122,6 @@ class Reader {
     bool ok_ = true;
 };
 
-// Reads and writes fixed-width little-endian words without bounds checks, for hot code.
-
 // Writes one word after the other. REQUIRES: the buffer has room for each.
 class FixedWriter {
   public:

@@ -14,8 +14,6 @@
 
 namespace whitewater {
 
-// A pattern that selects some of a program's own files by their paths.
-
 // Returns true if the pattern matches the whole path. `*` stands for any characters, also `/`, and
 // no other character is special.
 bool matches_pattern(std::string_view path, std::string_view pattern);

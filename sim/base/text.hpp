@@ -40,8 +40,6 @@ std::string_view first_characters(std::string_view text, std::size_t count);
 std::string_view utf8_prefix(std::string_view text, std::size_t max_bytes);
 std::string_view utf8_suffix(std::string_view text, std::size_t max_bytes);
 
-// Makes text from outside safe to print on a terminal.
-
 // Returns `text` with everything escaped that could control a terminal. Newlines, tabs, and
 // carriage returns become \n, \t, and \r. Other control characters (ASCII and U+0080 to U+009F)
 // and those that change the writing direction become \xNN. So do all bytes above 0x7E if `text`

@@ -33,8 +33,6 @@ struct ChaosDraw {
     NodeSet expendable(const OnMachines& on) const;
 };
 
-// Chooses nodes at random.
-
 // Returns `count` of the nodes, or all if there are fewer. Each node has random bits of its own,
 // and the smallest win. So adding or removing a node that isn't chosen changes nothing.
 NodeSet choose_nodes(NodeSet nodes, std::uint64_t count, Key key);

@@ -24,8 +24,6 @@
 
 namespace whitewater::sim {
 
-// The state of one machine: its program, clock, disk, timer, and faults.
-
 // The machine's only timer. Programs postpone the deadline far more often than it expires. So a
 // later deadline doesn't change the queue: the queued event fires early and is queued again.
 struct Timer {

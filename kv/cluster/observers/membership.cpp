@@ -5,7 +5,6 @@
 
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "sim/base/check.hpp"
 
 namespace whitewater::kv {
 
@@ -165,20 +164,8 @@ raft::MemberRequest wishes_of(RequestKind kind, NodeSet who, NodeSet learners) {
     return {who, learners, NodeSet::first(max_nodes) - who - learners};
 }
 
-Configuration parse_configuration(std::string_view text) {
-    const std::string_view voters = text.substr(0, text.find(','));
-    const std::size_t arrow = voters.find("->") == std::string_view::npos ? 0 : voters.find("->");
-    const Configuration parsed(nodes_in(voters.substr(arrow)), nodes_in(text.substr(voters.size())),
-                               nodes_in(voters.substr(0, arrow)));
-    CHECK(describe(parsed) == text, "'{}' is no configuration", text);
-    return parsed;
-}
-
-// Falls back on the event's text, because a program for an earlier release may build a trace
-// without details.
 Configuration configuration_of(const sim::Trace& trace, sim::Seq seq) {
     const sim::Details details = trace.details_of(seq);
-    if (details.is_empty()) return parse_configuration(trace.text_of(seq));
     return Configuration(details.nodes(TraceDetail::voters), details.nodes(TraceDetail::learners),
                          details.nodes(TraceDetail::old_voters));
 }

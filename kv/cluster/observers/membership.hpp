@@ -63,8 +63,6 @@ raft::Traits traits_in(const sim::Trace& trace);
 // Returns what a request for these servers wants them, and the others, to be.
 raft::MemberRequest wishes_of(RequestKind kind, NodeSet who, NodeSet learners);
 
-// The inverse of describe(). Throws CheckFailure if the text is no configuration.
-raft::Configuration parse_configuration(std::string_view text);
 // Returns the configuration of an event `configured` or `members`.
 raft::Configuration configuration_of(const sim::Trace& trace, sim::Seq seq);
 

@@ -43,8 +43,6 @@ struct OfflineJudgement {
 // REQUIRES: the trace's schema is trace_schema().
 OfflineJudgement judge_offline(const sim::Trace& trace);
 
-// Works out from a trace which of its violations depend on which.
-
 // Checks the trace as judge_offline() does, but describes and links far more than the first few
 // violations of each check. REQUIRES: judge_offline(trace) succeeds.
 raft::Causes causes_in(const sim::Trace& trace);

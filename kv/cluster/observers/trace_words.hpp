@@ -53,8 +53,6 @@ ResultWord word_for(OperationKind kind, const OperationResult& result);
 // text of the `result` event.
 std::optional<Response> response_of(ResultWord word, std::string_view text);
 
-// Recognizes in a trace the message with which a follower pulls entries.
-
 // Returns the term of the sender's last entry if the message is a fetch, and nullopt otherwise.
 //
 // In KRaft, followers pull entries. A fetch does the work of an AppendEntries reply, so it has that

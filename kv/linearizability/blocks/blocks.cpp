@@ -86,13 +86,6 @@ enum class AmbiguousReads : std::uint8_t {
             // there is no linearization.
 };
 
-// Finds the origins of all answers in time linear in the length of the texts. Reports them as
-// ambiguous if this takes more than `budget.visits`, or once `budget.should_stop` returns true.
-//
-// REQUIRES: `history` still has all its maybes.
-Origins trace_origins(const KeyHistory& history, AmbiguousReads ambiguous,
-                      const SearchBudget& budget = {});
-
 class OriginTracer {
   public:
     OriginTracer(const KeyHistory& history, AmbiguousReads ambiguous, const SearchBudget& budget)
@@ -217,6 +210,10 @@ class OriginTracer {
     std::vector<Item> pending_;  // they take effect and need a value, but have not been traced
 };
 
+// Finds the origins of all answers in time linear in the length of the texts. Reports them as
+// ambiguous if this takes more than `budget.visits`, or once `budget.should_stop` returns true.
+//
+// REQUIRES: `history` still has all its maybes.
 Origins trace_origins(const KeyHistory& history, AmbiguousReads ambiguous,
                       const SearchBudget& budget) {
     return OriginTracer(history, ambiguous, budget).run();

@@ -38,9 +38,6 @@ struct BlocksResult {
 // Adds the values that appends produce to `history.values`.
 BlocksResult judge_by_blocks(KeyHistory& history, const SearchBudget& budget = {});
 
-// Inserts mismatches, which are failed cas that don't say what they found, into an order of
-// everything else.
-
 // Inserts the mismatches of `history` into `order`, a linearization of all its other musts. The
 // result is a linearization, too. Returns the mismatches that have no place in this order; they may
 // have one in another. Adds the values that appends produce to `history.values`.

@@ -10,8 +10,6 @@
 
 namespace whitewater::linearizability {
 
-// Checks parts of a history within the budget for its explanation.
-
 // Returns true if the operation was answered, but not by `not_done`.
 inline bool is_answered(const Operation& operation) {
     const Outcome outcome = operation.response.outcome;
@@ -76,8 +74,6 @@ class BudgetedChecker {
     std::uint64_t visits_ = 0;
 };
 
-// Finds the answer with which a history ceased to be linearizable.
-
 // A key that has no linearization.
 struct BadKey {
     const KeyOperations& operations;  // all operations on the key
@@ -122,8 +118,6 @@ struct Reduced {
 // Finds the core. Spends at most `budget.visits_to_explain`, and ends early if `budget.should_stop`
 // returns true.
 Reduced reduce(const History& history, const BadKey& bad, const SearchBudget& budget);
-
-// Sets writes aside that had been overwritten before anything was read.
 
 // Let W be a put or remove that returned before the call of any operation whose answer depends on
 // the value. Let X be another put or remove that had returned when W was called. In every order, X

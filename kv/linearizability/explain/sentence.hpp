@@ -28,8 +28,6 @@ struct ViolationSentence {
 ViolationSentence sentence_about(const History& history, const KeyOperations& all,
                                  const Reduced& reduced);
 
-// Describes operations and their answers in sentences.
-
 // Returns what happened and when: `c2's get of x returned "3" at 1.204s`.
 std::string answer_text(const History& history, const Operation& operation);
 
@@ -50,8 +48,6 @@ const char* verb_of(Kind kind);
 // Returns "the get", "the cas", "the put", and so on.
 std::string noun_for(const Operation& operation);
 
-// Explains what is wrong with an answer whose value was built by appending.
-
 // Both functions return an empty string if they find nothing wrong. They claim only what is
 // certain.
 //
@@ -65,8 +61,6 @@ std::string repeated_append_sentence(const History& history, const Reduced& redu
 // had been overwritten.
 std::string append_sentence(const History& history, const Reduced& reduced,
                             NamedWrites* origins = nullptr);
-
-// Explains a value that came back more often than it can have been written.
 
 // If values repeat, a read may be wrong only because all writes of its value are used up. Going
 // back from the culprit, the value was there, before that it wasn't, and earlier it was there

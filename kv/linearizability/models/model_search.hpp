@@ -285,8 +285,6 @@ class ModelSearch {
 
 namespace whitewater::linearizability::model_checking {
 
-// Finds a small set of answers that contradict each other.
-
 // Shrinks the core by forgetting answers. An operation whose answer is forgotten may still have
 // taken effect, or not. If the history then has a linearization, the answer was needed for the
 // contradiction. (Removing whole operations would prove nothing, because other operations may

@@ -14,8 +14,6 @@
 
 namespace whitewater::linearizability {
 
-// Counts what a reader leaves out of a history, and remembers whether that could matter.
-
 // Which verdicts could be wrong because a reader ignored a part of the file: none, only "not
 // linearizable", or any.
 enum class Doubt : std::uint8_t { none, of_violation, of_any_verdict };

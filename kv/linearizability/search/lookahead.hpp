@@ -10,8 +10,6 @@
 
 namespace whitewater::linearizability {
 
-// Finds operations of unknown outcome by what they could make of the value.
-
 // Maps texts to numbers, and finds all entries whose text is a prefix of a given text.
 class PrefixIndex {
   public:

@@ -44,7 +44,6 @@ std::vector<std::uint32_t> number_twins(const KeyHistory& history) {
 }
 
 // Memoizes the configurations that a search has visited.
-
 class Visited {
   public:
     // Remembers the configuration. Returns false if one with the same memoization key was there

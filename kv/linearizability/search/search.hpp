@@ -36,8 +36,6 @@ enum class Fitting : std::uint8_t { into_gaps, into_stretches };
 SearchResult search(KeyHistory& history, const SearchBudget& budget,
                     Fitting fitting = Fitting::into_stretches);
 
-// Removes operations of unknown outcome that can't matter.
-
 // Removes *bystanders*: maybes that no item can need, whatever the order is. There are two kinds:
 // - maybes that write a value that no item needs and that can't become a needed value by appending;
 // - maybes that append a text that occurs in no needed value.
@@ -49,8 +47,6 @@ SearchResult search(KeyHistory& history, const SearchBudget& budget,
 // Removes nothing if there is a mismatch, because a maybe that nobody needs may still make the
 // mismatch legal.
 void drop_bystanders(KeyHistory& history);
-
-// Inserts mismatches into an order that has no gap for them, by reordering a part of it.
 
 // Inserts `mismatches` into `order`, a linearization of other musts of `history` and some maybes.
 // For each mismatch, this searches for a new order of a stretch around it that has a place for the

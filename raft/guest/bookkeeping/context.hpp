@@ -82,8 +82,6 @@ struct Context {
     bool has_formed = false;  // the adapter has reported that all initial members have joined
 };
 
-// Holds what the harness must remember when a crash destroys a Guest.
-
 // The memory of one run, which all starts of all its servers share.
 struct RunMemory {
     // Describes a log up to one entry.

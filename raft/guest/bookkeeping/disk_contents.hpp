@@ -18,8 +18,6 @@
 
 namespace whitewater::raft::guest {
 
-// Encodes a guest's save as bytes, and decodes it.
-
 // A ww_save that owns its arrays, but not the bytes that their elements point to.
 struct ListedSave {
     ww_save fields{};
@@ -35,8 +33,6 @@ void write_save(const ww_save& save, Bytes& out);
 
 // Decodes a save, which then points into `record`. Returns nullopt if the record is malformed.
 std::optional<ListedSave> read_save(ByteView record);
-
-// The state of a snapshot as a foreign Raft gets it.
 
 // The Raft carries these bytes to other servers without reading them. So they can include what the
 // checkers need to know there, and a checksum.

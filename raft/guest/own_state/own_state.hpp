@@ -6,8 +6,6 @@
 
 namespace whitewater::raft::guest {
 
-// Makes the snapshots of a guest's own state machine look like those of ours.
-
 // Our own snapshots carry the hash and the configuration of the log that they replace, for the
 // checkers. A guest's own bytes don't, so the servers of a run note that for each entry that one of
 // them applies. On the disk, the snapshot then holds our empty store, and the guest's bytes are in
@@ -58,8 +56,6 @@ class OwnState final : public Applier {
 // These record the actions answer() and observe() of whitewater.h.
 void record_answer(Context& context, const ww_answer& given);
 void record_observation(Context& context, const ww_observation& given);
-
-// Describes a guest whose log we can't see to the checkers, from nothing but its status.
 
 // Tells the checkers that they will see only roles and members.
 void start_with_hidden_log(Context& context);

@@ -24,8 +24,6 @@
 
 namespace whitewater::raft {
 
-// The sequences that a guest's own state machine has observed, and how far its subscribers are.
-
 // The values that the servers' own state machines have reported for numbered sequences, such as
 // etcd's revisions, and the progress of each subscriber, such as a watch.
 struct Sequences {

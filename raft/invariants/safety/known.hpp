@@ -41,7 +41,6 @@ enum class AtRisk : std::uint8_t {
     everything,        // every later decision, as with a wrong configuration
     snapshot,          // nothing, until a server loads the snapshot; then everything
 };
-using Stake = AtRisk;  // the name of AtRisk in earlier releases
 
 // Returns the check that reported the violation. REQUIRES, like all functions here:
 // `violation.property` is the name of a Check.
@@ -65,9 +64,6 @@ std::string harm_behind(const Violation& violation, const std::vector<ExcusedVio
 // `event` is the history's last answer, and `servers` gave the answers.
 std::string cause_of_wrong_answer(std::uint64_t event, const std::vector<NodeId>& servers,
                                   const std::vector<ExcusedViolation>& excused);
-
-// Remembers what each broken rule listed with `--known` has put at risk, to recognize its
-// consequences.
 
 // The cluster at one moment, as the checkers know it.
 struct ObservedCluster {

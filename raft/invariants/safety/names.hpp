@@ -16,8 +16,6 @@
 
 namespace whitewater::raft {
 
-// Sets of the kinds of evidence that a server can report.
-
 // A set of the things that a Raft reports to the checkers, such as its roles or its commits.
 class EvidenceSet {
   public:
@@ -368,8 +366,6 @@ constexpr bool is_early_warning(std::string_view name) {
 
 // Returns all names, in the order of the table.
 std::span<const std::string_view> check_names();
-
-// The checks that must be skipped if evidence is missing.
 
 // Returns the evidence without which `check` can't be done, if `missing` is missing. The result is
 // empty if the check can still be done.

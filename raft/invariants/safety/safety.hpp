@@ -18,8 +18,6 @@
 
 namespace whitewater::raft {
 
-// How many servers a Raft needs to elect a leader and to commit an entry.
-
 // With this many voters, a candidate needs `to_elect` votes, and an entry `to_commit` copies.
 struct QuorumSize {
     std::uint32_t voters = 0;

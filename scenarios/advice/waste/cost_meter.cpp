@@ -11,7 +11,9 @@
 namespace whitewater::scenarios::meters {
 
 using kv::TraceKind;
+using raft::Role;
 using sim::Kind;
+using sim::Record;
 
 namespace {
 
@@ -91,11 +93,6 @@ void Situation::note_disturbance(Time now) {
 // Decides for each election whether it was needless, and for each leader whether it stayed too
 // long.
 
-using kv::TraceKind;
-using raft::Role;
-using sim::Kind;
-using sim::Record;
-
 void Elections::follow(const Record& event) {
     Server& server = servers_[event.node.value];
     if (event.kind == Kind::deliver) {
@@ -174,10 +171,6 @@ void Elections::on_leader_sent(const Record& event, Server& leader) {
 
 // Decides for each message and write whether it was needless, and for each answer whether it was
 // late.
-
-using kv::TraceKind;
-using sim::Kind;
-using sim::Record;
 
 void Replication::follow(const Record& event) {
     if (event.time != now_) advance_to(event.time);

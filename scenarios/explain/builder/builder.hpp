@@ -14,8 +14,6 @@
 
 namespace whitewater::kv {
 
-// The steps of an explanation while it is being built.
-
 // Returns the event that the step is about.
 sim::Seq seq_of(const Step& step);
 
@@ -94,7 +92,7 @@ class ExplanationBuilder {
     void add_commit_before(sim::Seq regress);
     void add_differing_effects(const raft::Violation& found);
 
-    // failures.cpp: why a scenario failed although no check found a violation
+    // violations.cpp: why a scenario failed although no check found a violation
     void add_scenario_failure();
     std::optional<UnfinishedLoadClaim> unfinished_load() const;
     std::optional<UnfinishedLoadClaim> unfinished_load(sim::Seq load, sim::Seq await) const;
@@ -155,7 +153,7 @@ class ExplanationBuilder {
     FateClaim fate_of(const Call& call);
     sim::Seq last_copy_lost_at(const Call& call);
 
-    // states.cpp: the state of servers and disks at an event
+    // circumstances.cpp: the state of servers and disks at an event
     EventClaim event_claim(sim::Seq seq) const { return trace_.claim_about(seq); }
     BeliefClaim belief(NodeId server, sim::Seq seq);
     CopiesClaim copies(raft::EntryId entry, sim::Seq seq);

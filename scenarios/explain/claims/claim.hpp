@@ -17,8 +17,9 @@
 
 namespace whitewater::kv {
 
-// Defines checkable facts (claims) about the circumstances of a failure: what the scenario did,
-// what a server knew when it decided, and what it waits for. The conventions of claim.hpp apply.
+// Each claim is about one event, `seq`. words.hpp puts a claim into words and uses nothing but its
+// fields. verify/claim_checker.hpp checks each field against the trace. A `request` is the text of
+// a client's operation, such as "put x 1".
 
 // The scenario took this step.
 struct ScenarioStepClaim {
@@ -169,10 +170,6 @@ struct WaitClaim {
     raft::Term term;
     std::vector<Requests> requests;  // by kind
 };
-
-// Each claim is about one event, `seq`. words.hpp puts a claim into words and uses nothing but its
-// fields. verify/claim_checker.hpp checks each field against the trace. A `request` is the text of
-// a client's operation, such as "put x 1".
 
 // The trace contains this event, with exactly these fields.
 struct EventClaim {

@@ -167,8 +167,6 @@ Statement& end_with_fault(const TraceQueries& run, const Journey& message, State
 // term. For a repeated operation, that message is the request which put it into the log again.
 std::optional<Statement> unusual_input(const TraceQueries& run, Seq action);
 
-// Describes a cluster that makes no progress, and finds what a server has failed to do.
-
 // The end of a run in which the cluster makes no progress, from the last fault on. A server is
 // blamed if it should have acted by `middle`, and still hasn't at the end. The statement then names
 // the first input on which it should have acted.

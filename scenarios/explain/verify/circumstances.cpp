@@ -207,10 +207,6 @@ bool ClaimChecker::holds(const RefusedStartClaim& claim) const {
 // Checks what an explanation says about the messages that a fault hit, or that a server keeps
 // sending.
 
-using raft::MessageKind;
-using sim::Kind;
-using sim::Record;
-
 namespace {
 
 using Answer = WaitClaim::Answer;

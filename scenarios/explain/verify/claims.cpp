@@ -9,6 +9,7 @@
 
 namespace whitewater::kv {
 
+using raft::EntryId;
 using sim::Record;
 using sim::Seq;
 
@@ -145,10 +146,6 @@ bool ClaimChecker::holds(const TornRecordClaim& claim) const {
 
 // Checks claims about the operations of clients.
 
-using raft::EntryId;
-using sim::Record;
-using sim::Seq;
-
 bool ClaimChecker::holds(const PrecedesClaim& claim) const {
     const Record* answer = event(claim.answered);
     const Record* call = event(claim.seq);
@@ -248,9 +245,6 @@ bool ClaimChecker::holds(const FateClaim& claim) const {
 }
 
 // Checks claims about the scenario's verdict.
-
-using sim::Record;
-using sim::Seq;
 
 bool ClaimChecker::holds(const VerdictClaim& claim) const {
     const bool is_at_assertion = !trace_.findings.empty() &&

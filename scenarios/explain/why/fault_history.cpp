@@ -10,6 +10,7 @@
 
 namespace whitewater::scenarios {
 
+using kv::TraceKind;
 using sim::Record;
 using sim::Seq;
 
@@ -175,10 +176,6 @@ std::string FaultHistory::name_with_line(Seq seq) const {
 }
 
 // Each search walks through the events, because one answer needs only a few searches.
-
-using kv::TraceKind;
-using sim::Record;
-using sim::Seq;
 
 bool takes_role(const Record& event, raft::Role role) {
     return has_kind(event, TraceKind::role_changed) && raft::Role{event.label} == role;

@@ -12,8 +12,6 @@
 
 namespace whitewater::scenarios {
 
-// Searches a trace for events, and for the beginnings and ends of candidacies and leaderships.
-
 // The events from `first` to `last`, with both.
 struct EventSpan {
     sim::Seq first = 0;

@@ -20,8 +20,6 @@ bool belongs_to_setup(const std::string& line);
 std::vector<std::string> correction_of(const LineWords& phrase, FileSection section,
                                        const Scope& scope);
 
-// Guesses what a single word should have been.
-
 // Returns our ways to write the same thing, such as "wait" for "sleep", "n1" for "node1", and
 // "10ms..50ms" for "10-50ms".
 std::vector<std::string> synonyms_of(const std::string& word);

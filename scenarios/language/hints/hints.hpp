@@ -13,8 +13,6 @@ namespace whitewater::scenarios {
 // meant, or else examples. That takes a search, so use it only for text that a person has written.
 Result<Scenario> parse_with_hints(std::string_view text, const std::string& file_name);
 
-// Hints for a valid step that may have failed because steps take no time.
-
 // Suggests `await` if the line is an `expect` that doesn't follow a `wait`, and whose condition
 // may still come true.
 std::vector<std::string> hints_for_failed_step(const Scenario& scenario, int line);

@@ -249,8 +249,7 @@ class Finder {
 
 }  // namespace
 
-std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario,
-                                             const std::vector<LexedLine>& /*lines*/) {
+std::vector<UnwrittenValue> unwritten_values(const Scenario& scenario) {
     return Finder(scenario).find();
 }
 

@@ -20,8 +20,6 @@ std::string_view closest(std::string_view word, const std::vector<std::string_vi
 // elsewhere, such as "kill" for "crash".
 std::string did_you_mean(std::string_view word, const std::vector<std::string_view>& candidates);
 
-// Words that people know from elsewhere, and what this language calls the same thing.
-
 // Returns what `word` is called here, such as "isolate" for "disconnect". The answer starts with
 // one of the candidates. Returns "" if there is none.
 std::string_view our_word_for(std::string_view word,

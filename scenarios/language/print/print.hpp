@@ -75,7 +75,6 @@ std::string print_operation(const std::string& name, const std::string& who,
 std::string print_restart(const Administration& request, const std::string& who);
 
 // Gives steps the labels by which their random draws are keyed.
-
 class Labeler {
   public:
     // Sets `text`, `cause`, and `ordinal` of a scenario's next step, and those of its clauses.

@@ -71,8 +71,6 @@ class CallTap final : public sim::Sink {
     sim::Seq last_ = 0;
 };
 
-// Puts the calls to another Raft into words, for calls.txt and for the comparison with a base.
-
 // Describes the calls to the servers of one guest, and their actions, in words.
 class GuestTap {
   public:

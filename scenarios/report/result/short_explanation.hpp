@@ -51,8 +51,6 @@ inline constexpr std::size_t explanation_columns = 100;
 std::string to_text(const ShortExplanation& explanation, std::size_t indent,
                     std::size_t columns = explanation_columns);
 
-// The opening words of a failure's summary, which say what was lost or broken.
-
 // Returns at most `room` bytes, and ends after a word if there is one near the end.
 std::string cut_at_word(const std::string& text, std::size_t room);
 

@@ -14,8 +14,6 @@
 
 namespace whitewater::scenarios {
 
-// How often the faults of each kind had an effect, for `fired` conditions and the vacuity check.
-
 // Returns the kind of fault that a step or chaos clause makes, or nullopt if it makes none.
 std::optional<FaultKind> fault_kind(const FaultStep& step);
 std::optional<FaultKind> fault_kind(const ChaosAction& action);

@@ -78,8 +78,6 @@ inline std::unique_ptr<ServiceCheck> service_check(const Setup& setup, kv::Clust
                : check_lasting_fault(setup, cluster, patience);
 }
 
-// Finds out whether one particular server serves a write and a read.
-
 // A write and a read that the first client sends directly to one server. So a failure is never bad
 // luck in finding the leader, and a deposed server that still calls itself leader doesn't count
 // against the Raft.

@@ -17,6 +17,7 @@
 
 namespace whitewater::scenarios {
 
+// The verdict on what the clients of a run saw.
 struct JudgedHistory {
     std::string path;  // how it was judged: "witness", "blocks", "search"
     std::optional<Finding> finding{};
@@ -34,18 +35,12 @@ std::optional<Finding> unobserved_violation(const kv::OperationTracker& operatio
 // Notes how many writes the forced clusters of a run have lost, if any.
 void exempt_lost_writes(const kv::OperationTracker& operations, std::vector<Exemption>& list);
 
-// Turns the assertions that failed in a run into findings.
-
 // Returns the Raft's own failure, and a failed CHECK, if the cluster has stopped for those.
 std::vector<Finding> failed_checks(const kv::Cluster& cluster);
-
-// Collects the statistics of a run that is over.
 
 // Fills in the run's statistics: its length, elections, operations, faults, and active checks.
 void add_figures(const Scenario& scenario, const kv::Cluster& cluster, const Conditions& conditions,
                  RunFigures& figures);
-
-// The part of a result that comes from the servers' own files.
 
 // Adds the servers' warnings and halts to the result. Judges findings again if they came after a
 // loss of data that only POSIX allows.

@@ -17,8 +17,6 @@
 
 namespace whitewater::scenarios {
 
-// Watches the ticks and the elections of another Raft for mistakes that adapters often make.
-
 // The facts about one server since its last start. Times are those of its own clock.
 struct TimerWatch {
     LocalTime last_tick{};                 // the time of its last tick, or of its start

@@ -22,8 +22,6 @@ namespace whitewater::scenarios {
 
 namespace {
 
-// A real folder that goes away, however this process ends.
-
 // A temporary folder in $WHITEWATER_FILES, or else in /dev/shm, or else in the system's temporary
 // folder.
 class ScratchFolder {

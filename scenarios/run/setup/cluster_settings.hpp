@@ -25,8 +25,6 @@ kv::RequestKind request_kind(Administration::Kind kind);
 // Returns the values of raft::MessageKind that a word of the language stands for.
 std::vector<std::uint8_t> kinds_of(MessageKind kind);
 
-// How long a save takes if a guest's own storage code makes it.
-
 // Time limits count one sync for each save, but a real store needs several. hashicorp/raft saves a
 // vote as three keys, and BoltDB syncs twice for each. Returns a setup to compute such limits from.
 inline Setup with_slow_saves(Setup setup) {

@@ -41,9 +41,6 @@ std::optional<UnmetLine> first_unknown_request(const Scenario& scenario, const G
     return std::nullopt;
 }
 
-// Replaces the kinds of requests that the guest lacks with `put` in each load. Returns true if a
-// load changed.
-//
 // Removes from each load the kinds of requests that the guest's state machine doesn't know, and
 // gives their share to `put`. Returns true if the scenario has changed.
 bool fit_loads(Scenario& scenario, const GuestRaft& guest) {

@@ -20,7 +20,6 @@
 namespace whitewater::test::detail {
 
 // The scenario that a test writes by its calls.
-
 class Recording {
   public:
     // `start` has no steps. `text` always gets a scenario file with the steps so far, which a
@@ -46,8 +45,6 @@ class Recording {
     std::size_t added_size_;  // of the text without a foreseen line
     int lines_;               // likewise
 };
-
-// Remembers two things that the cluster doesn't keep: the entries of each log, and refusals.
 
 // It shares nothing with the checkers, so that a test can state their properties independently.
 class Observations final : public kv::ClusterObserver {

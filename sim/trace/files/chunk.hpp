@@ -199,8 +199,6 @@ Bytes encode_chunk(const Trace& trace, const ChunkStart& start, FieldState& stat
 std::string decode_chunk(ByteView columns, const ChunkRange& range, FieldState& state,
                          Trace& trace);
 
-// Writes a chunk event by event while the run goes on.
-
 // Encodes events, facts, and texts directly into the columns, and reuses their memory for the next
 // chunk. Add details and then facts right after their event, and texts in the order of events.
 // REQUIRES: they violate no invariant of a trace (invariants.hpp).

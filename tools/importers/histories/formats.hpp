@@ -51,8 +51,6 @@ std::optional<Diagnostic> for_each_line(std::string_view text, Take take) {
     return std::nullopt;
 }
 
-// Reads the usual lines of JSON Lines quickly.
-
 // Returns true for "t", "p", and the other fields that an event may have.
 bool is_field_of_events(std::string_view name);
 

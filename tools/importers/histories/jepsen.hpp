@@ -32,8 +32,6 @@ bool is_transaction(const Datum& value);
 // expected new], a read or write whose value is a transaction, and [:r key] without its nil.
 void normalize_operations(Log& log);
 
-// Finds the operation in a line of Jepsen's history.txt, its jepsen.log, or its console.
-
 // Returns where the process begins in a line such as one of these, or nullopt if it has no
 // operation.
 //

@@ -14,8 +14,6 @@
 
 namespace whitewater::linearizability {
 
-// Finds the operation with a given ID.
-
 // Most files number their operations in the order of the calls. As long as each ID is a greater
 // number than the one before, a new ID needs no search, and a recent one is found near the end. The
 // first other ID turns the list into a hash table.
@@ -39,8 +37,6 @@ class IdIndex {
     std::vector<Numbered> list_;  // ascending; empty once there is a table
     ProbeTable table_;
 };
-
-// Gives numbers to the processes that a file doesn't call by a small number.
 
 // The highest process number that is taken from a file as it is.
 inline constexpr std::uint32_t max_process = 1'000'000'000;

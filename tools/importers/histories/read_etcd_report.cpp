@@ -87,8 +87,8 @@ struct FieldSearch {
 // Notes each unknown field in one operation of a report, at any depth. Go also writes unused
 // fields, with their zero values, so only a field with another value makes the verdict doubtful.
 //
-// Searches the request ("Input") and the answer ("Output") of one operation for unknown fields. One
-// in the request could change any verdict, but one in the answer could only excuse a violation.
+// One in the request ("Input") could change any verdict, but one in the answer ("Output") could
+// only excuse a violation.
 void note_unknown_etcd_fields(const Datum& operation, std::string_view file, Omissions& omissions) {
     constexpr Ignored of_request{Ignored::Kind::field, "", Doubt::of_any_verdict,
                                  "may change what the request means"};

@@ -20,8 +20,6 @@ namespace whitewater::tools {
 
 namespace {
 
-// Turns the events of journals, once they are in order, into the events of a trace.
-
 // Gives the clients the names c1 to c63, and their transactions the words of a history.
 class JournalTranslator {
   public:

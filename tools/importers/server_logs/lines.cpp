@@ -188,8 +188,6 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
 
 // Unwraps the lines of containers, and reads logfmt.
 
-using linearizability::Datum;
-
 namespace {
 
 // Returns the length of a value such as 2, "a b", 'a b', [a b], or Put { key: 1 } at the start of

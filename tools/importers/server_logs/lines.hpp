@@ -75,9 +75,6 @@ struct LineRecordReader {
     bool unwrap(const linearizability::Datum& value, int depth);
 };
 
-// Splits a log into the lines that its program wrote, even if a container or a journal has
-// changed them.
-
 // Docker and CRI cut a long line into several, and `journalctl -o json` writes a line with colors
 // as a list of bytes. The text must outlive this object.
 class WholeLineReader {

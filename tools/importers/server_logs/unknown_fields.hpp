@@ -8,8 +8,6 @@
 
 namespace whitewater::tools {
 
-// Finds the words with which a logger may name the Raft group of a library's line.
-
 // A name with a value, such as the r and the 5 of [n1,s1,r5/1].
 struct LogTag {
     std::string_view name;

@@ -20,6 +20,9 @@
 
 namespace whitewater::server {
 
+using tools::report_errors;
+using tools::text_of;
+
 namespace {
 
 // The load of `whitewater bench`: clients that send one request after another.
@@ -167,13 +170,6 @@ class Load {
 LoadResult run_load(const LoadSettings& settings) {
     return Load(settings).run();
 }
-
-}  // namespace
-
-using tools::report_errors;
-using tools::text_of;
-
-namespace {
 
 constexpr std::array<std::pair<std::string_view, Ratio>, 4> percentiles{
     {{"p50", {500'000}}, {"p90", {900'000}}, {"p99", {990'000}}, {"p99.9", {999'000}}}};

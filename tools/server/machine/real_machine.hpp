@@ -12,7 +12,6 @@
 namespace whitewater::server {
 
 // Numbers the events of a real server, and writes them to its journal if it has one.
-
 class Tracer {
   public:
     // Writes up to `limit` bytes to a new journal in the folder; 0: there is no journal.

@@ -40,9 +40,7 @@ bool is_blank_text(std::string_view text) {
 
 // Returns true for a history that has its frame, but no operation: an empty list, comments of EDN,
 // the `null` that Go writes for an empty list, or only the header of a table.
-//
-// Recognizes a history that has only its frame, such as "[]" or the header of a table. The user
-// then hears that it has no operations, and not that its format is unknown.
+// The user then hears that it has no operations, and not that its format is unknown.
 bool is_history_without_operations(std::string_view text,
                                    const linearizability::Renamings& renamings) {
     constexpr std::size_t longest_frame = 10'000;
@@ -73,9 +71,6 @@ bool has_extension(const std::string& file, std::string_view extension) {
 
 // A blank file has only its name to tell its format. This returns a history without operations if
 // the name is that of a history, such as history.edn or ops.csv.gz, and otherwise nullopt.
-//
-// Returns a history without operations for a blank file, in the format that the file's extension
-// suggests. Returns nullopt if the name isn't that of a history.
 std::optional<linearizability::Log> empty_history_named(const std::string& file) {
     using linearizability::Format;
     linearizability::Log log;

@@ -26,8 +26,6 @@ namespace whitewater::tools {
 
 namespace {
 
-// The picture of a failure's events on a campaign's page, with a lane for each server and client.
-
 // Time runs downward. Each event gets an SVG element of its own, which stretches to the height of
 // the sentence beside it. So the lanes stay unbroken however a phone wraps the sentences.
 class EventLanes {

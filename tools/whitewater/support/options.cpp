@@ -19,9 +19,9 @@
 
 namespace whitewater::tools {
 
-namespace {
+namespace po = boost::program_options;
 
-// The text of -h, which fits on a screen.
+namespace {
 
 // A command with more options than this shows only the everyday ones.
 constexpr std::size_t max_unfiltered_options = 6;
@@ -36,8 +36,6 @@ std::string_view before_first(std::string_view mark, std::string_view text) {
     return text.substr(0, text.find(mark));
 }
 
-// Returns the first sentence of `about`, and the options that most users need.
-//
 // Returns the text of -h, which fits on a screen: the first sentence of `about`, and the first
 // clause about each option. A command with many options shows only the everyday ones.
 std::string short_help(std::string_view about,
@@ -56,12 +54,6 @@ std::string short_help(std::string_view about,
     }
     return text + fmt::format("{:<{}}print the full help\n", "  --help", description_column);
 }
-
-}  // namespace
-
-namespace po = boost::program_options;
-
-namespace {
 
 // Returns the nearest option, or the command that does what the user is after.
 std::string hint_for_option(std::string name, const po::options_description& options) {

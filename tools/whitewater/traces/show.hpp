@@ -40,8 +40,6 @@ void write_events(const sim::Trace& trace, const ShowOptions& options, const sim
 // REQUIRES: the trace has that event.
 void write_reasons(const sim::Trace& trace, const ShowOptions& options, const sim::TextOut& out);
 
-// The columns that show the role and term of each node.
-
 // Returns L for a leader, . for a follower, o for a learner, and the first letter of other roles.
 inline char glyph_of(std::string_view role) {
     if (role == "leader") return 'L';

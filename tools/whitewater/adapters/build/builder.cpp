@@ -21,14 +21,14 @@
 
 namespace whitewater::tools {
 
+namespace fs = std::filesystem;
+
 namespace {
 
 // Tells whether a library's checkout has changed since its last build.
 //
 // Hashes what a build may read from a checkout. A needless build costs seconds, but a missed one
 // tests the wrong code, so each doubt counts as a change.
-
-namespace fs = std::filesystem;
 
 bool exists_outside(const fs::path& path, const fs::path& top) {
     std::error_code is_missing;
@@ -120,12 +120,6 @@ std::optional<std::uint64_t> hash_of_checkout(const fs::path& checkout) {
         return std::nullopt;
     }
 }
-
-}  // namespace
-
-namespace fs = std::filesystem;
-
-namespace {
 
 std::optional<Diagnostic> mistake_in(const BuildRequest& request) {
     const std::string& version = request.version;

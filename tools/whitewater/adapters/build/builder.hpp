@@ -49,8 +49,6 @@ std::optional<std::string> run_builder(const LibraryManifest& manifest,
                                        const std::vector<std::string>& arguments,
                                        const std::string& variables);
 
-// Lets --jobs limit the builds that a command starts, too.
-
 // The value of --jobs. 0: it wasn't given, so each tool chooses for itself.
 inline unsigned jobs_of_builds = 0;
 

@@ -16,15 +16,18 @@
 
 namespace whitewater::tools {
 
+using scenarios::GuestRaft;
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::SeedChoice;
+using scenarios::Trial;
+
 namespace {
 
 // Fits a scenario of a changed Raft to the version before it, which may lack options and features.
 //
 // A change adds learners, and a run with a learner loses a write. The base runs that scenario
 // without learners. If it loses writes, too, the bug is old. If not, it came with the feature.
-
-using scenarios::GuestRaft;
-using scenarios::Scenario;
 
 void drop_unknown_operations(const GuestRaft& raft, scenarios::Chaos& chaos) {
     const std::vector<std::string> known = raft.adapter().operations();
@@ -75,14 +78,6 @@ void drop_lacking_features(const GuestRaft& raft, Scenario& scenario) {
     }
     label(scenario);  // the steps' texts and numbers must follow the edits
 }
-
-}  // namespace
-
-using scenarios::RunResult;
-using scenarios::SeedChoice;
-using scenarios::Trial;
-
-namespace {
 
 // Raises the upper end of the delays by up to a quarter, which moves nearly every event. For half
 // of the values of `draw`, it adds less than 2%, so the run stays similar for longer.

@@ -59,8 +59,6 @@ class Trials final : public scenarios::RaftVersion {
     bool has_lost_worker_ = false;
 };
 
-// Gives the classifier its variants of the Raft, whose trials run in worker processes.
-
 // Builds and opens the release that stands in for a base. Returns null if that fails.
 using ReleaseOpener = std::function<std::shared_ptr<Guest>()>;
 

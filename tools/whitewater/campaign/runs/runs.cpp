@@ -26,6 +26,11 @@
 
 namespace whitewater::tools {
 
+using scenarios::RunResult;
+using scenarios::Scenario;
+using scenarios::Swarm;
+using scenarios::Verdict;
+
 namespace {
 
 // Notes which features, such as snapshots or leases, worked in a run of our own Raft. The runner
@@ -88,15 +93,6 @@ class FeatureUseSink final : public sim::Sink {
     NodeId transfer_target_ = nobody;   // the target of the leadership transfer in progress
     bool is_at_member_change_ = false;  // the last event is a committed change of the members
 };
-
-}  // namespace
-
-using scenarios::RunResult;
-using scenarios::Scenario;
-using scenarios::Swarm;
-using scenarios::Verdict;
-
-namespace {
 
 // The scenario of --planned-failure, which fails with every Raft.
 constexpr const char* planned_failure = R"(nodes 1

@@ -84,8 +84,6 @@ class Runs {
         swarms_;  // one per scenario; without --swarm, only `base` is used
 };
 
-// The origin of a campaign's runs, as the later stages see it.
-
 // A run, as it first happened.
 struct OriginalRun {
     scenarios::Scenario scenario;  // with its seed

@@ -19,9 +19,11 @@
 
 namespace whitewater::tools {
 
+using scenarios::Finding;
 using scenarios::RunOptions;
 using scenarios::RunResult;
 using scenarios::Scenario;
+using scenarios::Verdict;
 
 namespace {
 
@@ -276,10 +278,6 @@ WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask sear
 
 // Repeats a run alone, to see what came before it killed its worker, or whether earlier runs
 // changed it.
-
-using scenarios::Finding;
-using scenarios::RunResult;
-using scenarios::Verdict;
 
 namespace {
 

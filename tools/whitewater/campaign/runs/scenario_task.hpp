@@ -100,8 +100,6 @@ void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
 bool depends_on_earlier_runs(const scenarios::RunResult& result);
 bool depends_on_earlier_runs(const scenarios::Finding& finding);
 
-// Lets persistent workers run scenarios that were made after those workers had started.
-
 // Encodes a run of the scenario with its own seed, for persistent_task(). The scenario travels as
 // printed text, so line numbers in findings refer to that text. Of `task`, only the limits, the
 // known findings, and `is_recorded` travel.

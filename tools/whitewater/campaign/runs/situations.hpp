@@ -77,7 +77,6 @@ class SituationMeter final : public sim::Sink {
 };
 
 // Adds up the situations of a search, and says how their number has grown.
-
 class SituationGrowth {
   public:
     // Counts a run, and removes from its situations those that an earlier run has reached. The runs

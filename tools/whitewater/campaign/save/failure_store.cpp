@@ -243,8 +243,6 @@ FailureFolder FailureStore::save_example(FailedRun failed, const std::function<b
 
 // Keeps one suspect on disk for each ID that has any, so that a test that is killed loses none.
 
-using scenarios::FailedRun;
-
 // If the saved suspect has proved old or new, the next suspect with its ID takes over the folder.
 // If there is none, the folder goes.
 void FailureStore::update_saved_suspects() {
@@ -286,8 +284,6 @@ std::string FailureStore::save_suspect(FailedRun failed) {
 }
 
 // Names a folder after its failure, and adds a seed or a number if that name is taken.
-
-using scenarios::FailedRun;
 
 bool FolderNames::assign(FailedRun& failed) {
     const auto [first, is_first] = first_folders_.try_emplace(kind_of(failed));

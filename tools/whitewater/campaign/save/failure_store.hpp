@@ -21,8 +21,6 @@
 
 namespace whitewater::tools {
 
-// Chooses the folder of each failure that a campaign saves.
-
 // How a command saves its failures.
 struct SaveOptions {
     // True if a folder's name follows from its failure alone, so that `merge` can find it.

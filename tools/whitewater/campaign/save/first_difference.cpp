@@ -36,8 +36,6 @@ namespace whitewater::tools {
 
 namespace {
 
-// An adapter whose servers run two versions of a Raft, until these answer a call differently.
-
 // The actions of one version during a call.
 struct VersionAnswer {
     std::vector<std::string> actions;

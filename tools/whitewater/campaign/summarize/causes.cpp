@@ -14,6 +14,7 @@ namespace whitewater::tools {
 
 using scenarios::FailedRun;
 using scenarios::Ingredients;
+using scenarios::RunList;
 
 namespace {
 
@@ -151,9 +152,6 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
 }
 
 // Finds the IDs and the worst harm that came after each entry's failures.
-
-using scenarios::FailedRun;
-using scenarios::RunList;
 
 namespace {
 

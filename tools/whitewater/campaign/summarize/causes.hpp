@@ -47,8 +47,6 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
 void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
                                  const Plan& plan, ListedFailure& entry);
 
-// Lists each run once, under its first failure.
-
 // Tells each entry what came later in its runs, and in how many runs it came later itself.
 // REQUIRES: `groups[i]` has the failures of `entries[i]`.
 void add_later_failures(const std::vector<scenarios::RunList>& groups,

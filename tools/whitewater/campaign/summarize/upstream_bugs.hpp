@@ -29,8 +29,6 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
 // that needs nothing agrees with no run.
 bool agrees_with_needs(const scenarios::Ingredients& run, const scenarios::FailureCause& cause);
 
-// Names the known bugs that a search has met, in one line each.
-
 // Returns an entry with the status `known` for each sighting of a list that has excused its runs.
 std::vector<ListedFailure> listed_sightings(const scenarios::BugList& list, const Summary& summary);
 // Returns a line with the rate of each listed bug in this search, for --verbose.

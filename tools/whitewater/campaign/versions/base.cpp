@@ -25,11 +25,13 @@
 
 namespace whitewater::tools {
 
+namespace fs = std::filesystem;
+using scenarios::Project;
+using scenarios::RaftSource;
+
 namespace {
 
 // Keeps an older version from running the code of the change. Each new bug would look pre-existing.
-
-namespace fs = std::filesystem;
 
 const std::chrono::system_clock::time_point start_of_command = std::chrono::system_clock::now();
 
@@ -120,14 +122,6 @@ std::string rebuilt_file_of_both(const Guest& change, const Guest& base) {
         if (!file.starts_with(cache.native()) && has_changed_since_start(file)) return file;
     return {};
 }
-
-}  // namespace
-
-namespace fs = std::filesystem;
-using scenarios::Project;
-using scenarios::RaftSource;
-
-namespace {
 
 using OpenedRaft = Result<std::shared_ptr<Guest>>;
 

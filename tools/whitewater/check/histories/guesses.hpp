@@ -23,8 +23,6 @@ void try_other_readings(linearizability::Log& log, const std::optional<lineariza
 std::vector<std::string> commands_to_settle(const std::vector<linearizability::Omission>& doubts,
                                             const CheckHistoryOptions& options);
 
-// Finds values and keys of a history that may be equal, although they are written differently.
-
 // Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
 //
 // If it has merged any spellings, returns a copy of the log in which they still differ. The caller

@@ -32,6 +32,8 @@
 
 namespace whitewater::tools {
 
+using linearizability::Log;
+
 namespace {
 
 // Shows where two long values differ, because their short forms may look the same.
@@ -79,12 +81,6 @@ std::vector<std::string> hidden_differences(const linearizability::Log& log,
     }
     return sentences;
 }
-
-}  // namespace
-
-using linearizability::Log;
-
-namespace {
 
 // Returns the width of a text that is indented by 2.
 std::size_t columns() {

@@ -67,8 +67,6 @@ Result<LogVerdict> judge_queue(const linearizability::Log& log, const JudgeOptio
 Result<LogVerdict> judge_stack(const linearizability::Log& log, const JudgeOptions& options);
 Result<LogVerdict> judge_registers(const linearizability::Log& log, const JudgeOptions& options);
 
-// Chooses the model for a history, and names the well-known kinds of history that have none.
-
 // Returns the name of the model that the log names or that fits its operations. Otherwise returns
 // an error that says what the history is, and which tool checks it.
 Result<std::string> suggested_model(const linearizability::Log& log);

@@ -21,6 +21,12 @@
 
 namespace whitewater::tools {
 
+using raft::Check;
+using raft::EntryId;
+using raft::Evidence;
+using raft::Index;
+using raft::Term;
+
 namespace {
 
 // Collects what the checks of server logs find.
@@ -77,8 +83,6 @@ bool differ(raft::Term a, raft::Term b) {
     return a != raft::Term{} && b != raft::Term{} && a != b;
 }
 
-// The facts on which all servers must agree, whatever the order of their events.
-
 // Once one of these facts is true, it stays true: who led a term, what an entry contains, and what
 // is committed. So two servers can be compared although nobody knows which event came first.
 class Agreement {
@@ -132,11 +136,6 @@ class Agreement {
     std::vector<Append> appends_;  // a copy of the log for each leadership would take more
 };
 
-using raft::Check;
-using raft::EntryId;
-using raft::Index;
-using raft::Term;
-
 using Hash = std::optional<std::uint64_t>;
 
 bool hashes_differ(const Hash& a, const Hash& b) {
@@ -146,9 +145,9 @@ bool hashes_differ(const Hash& a, const Hash& b) {
 // The logs of real servers are judged without knowing how their events interleave.
 //
 // Each server writes its own log, and their clocks may differ by any amount. So the files are never
-// merged by time, and their order doesn't matter for a comparison of servers. judge.cpp follows
-// each server through its own lines. It hands this class only facts that stay true once they are
-// true, so that they can be compared in any order. Each Raft group has its own Agreement.
+// merged by time, and their order doesn't matter for a comparison of servers. The judge below
+// follows each server through its own lines. It hands this class only facts that stay true once
+// they are true, so that they can be compared in any order. Each Raft group has its own Agreement.
 //
 //     who led a term           Two servers that both led one term violate Election Safety.
 //     what an entry contains   Two entries with the same index and term must have the same data,
@@ -324,11 +323,6 @@ void Agreement::leader_completeness(const Leadership& leader) {
                              verdict_.place(*committed.event), verdict_.text(own)));
 }
 
-using raft::Check;
-using raft::EntryId;
-using raft::Evidence;
-using raft::Index;
-using raft::Term;
 using LogKind = ServerEvent::Kind;
 
 // A server as its log describes it since its last start.

@@ -125,8 +125,6 @@ Result<Language> choose_language(const std::string& name, SkeletonKind kind) {
 
 // Fills in the templates of guests/skeletons.
 
-namespace fs = std::filesystem;
-
 Result<std::string> changed_copy(const fs::path& source, const TextPairs& changes) {
     const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
     if (!bytes) return bytes.errors();

@@ -20,8 +20,6 @@ Result<std::optional<LibraryManifest>> recognize_library();
 // the files that fit its sources. A `language` or a special `kind` turns these guesses off.
 Result<NewProject> plan_project(const std::string& language, SkeletonKind kind);
 
-// Makes a shipped adapter the project's own, for `init --own-adapter`.
-
 // Returns a copy of the adapter that ./whitewater.toml names, and that file with only its value of
 // `raft` changed. Without that file, it starts from what a plain `init` would write. It writes
 // nothing.

@@ -20,6 +20,8 @@
 
 namespace whitewater::tools {
 
+namespace fs = std::filesystem;
+
 namespace {
 
 // A second build of the Raft under test, which counts the statements that it executes.
@@ -31,8 +33,6 @@ struct CountingBuild {
     BuiltAdapter adapter;                 // its builder reads the counters
     std::shared_ptr<ProjectCopy> copy{};  // in which the project's `build` has run, if it had to
 };
-
-namespace fs = std::filesystem;
 
 Result<CountingBuild> build_library_for_counting(const SimulationOptions& options) {
     const scenarios::RaftSource& source = options.guest->source();
@@ -59,13 +59,12 @@ std::string quoted_script(const std::string& script) {
     return word + "'";
 }
 
-// Throws std::system_error if the cache can't be written.
-// REQUIRES: the plan's base has sources.
-//
 // Builds the changed Raft once more, so that it counts the statements that it executes. A library's
 // builder can do that itself. Otherwise the project's `build` runs in a copy of the project, with
 // compilers that add counters, so the user's own build stays as it is. An error says why the
 // changed code can't be counted.
+// Throws std::system_error if the cache can't be written.
+// REQUIRES: the plan's base has sources.
 Result<CountingBuild> build_for_counting(const TestPlan& plan,
                                          const std::vector<ChangedFile>& files) {
     const Guest& tested = *plan.options.guest;
@@ -104,12 +103,6 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     copy->mark_whole();
     return CountingBuild{guest.value(), {LibraryManifest{"", copy->folder(), builder}, link}, copy};
 }
-
-}  // namespace
-
-namespace fs = std::filesystem;
-
-namespace {
 
 struct ChangeCoverage {
     std::size_t changed = 0;  // the changed functions that are part of the adapter

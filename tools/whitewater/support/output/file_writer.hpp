@@ -12,8 +12,6 @@
 
 namespace whitewater::tools {
 
-// Delays Ctrl-C while a temporary file exists.
-
 // Holds back the signals that end a program. Those that arrived take effect when this object is
 // destroyed.
 class HeldSignals {
@@ -69,8 +67,6 @@ class FileWriter {
     std::size_t bytes_ = 0;
     std::optional<HeldSignals> signals_;  // while there is a temporary file
 };
-
-// Finds out where a file name leads.
 
 // Follows links and returns the final path. The file need not exist.
 std::filesystem::path end_of_links(std::filesystem::path path);
