@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "raft/interface/consensus.hpp"
-#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/swarm/opponent.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {

@@ -5,7 +5,7 @@
 
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/trace/files/binary.hpp"
 
 namespace whitewater::scenarios {

@@ -11,7 +11,7 @@
 #include "scenarios/run/steps/unmet_steps.hpp"
 #include "scenarios/run/steps/vacuity_check.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -10,8 +10,8 @@
 #include "scenarios/bugs/planted.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/verdict/findings.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -4,7 +4,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/run/run_loop.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/activity.hpp"
 
 namespace whitewater::scenarios {

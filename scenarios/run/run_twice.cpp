@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "scenarios/run/run.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 

@@ -5,7 +5,7 @@
 #include <exception>
 
 #include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

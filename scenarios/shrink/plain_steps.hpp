@@ -7,7 +7,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/shrink/draft.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/tally.hpp"
 
 namespace whitewater::test::detail {

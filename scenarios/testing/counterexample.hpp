@@ -12,7 +12,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/triage/project/retry.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::testing {
 

@@ -11,7 +11,7 @@
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/start.hpp"
 #include "scenarios/testing/test_project.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 

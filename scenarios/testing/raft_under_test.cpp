@@ -10,7 +10,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe.hpp"
 #include "scenarios/adapters/shared_object.hpp"
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/applicability.hpp"

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

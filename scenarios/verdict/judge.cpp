@@ -9,7 +9,7 @@
 
 #include "raft/invariants/safety/known.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/run_result.hpp"
 
 namespace whitewater::scenarios {

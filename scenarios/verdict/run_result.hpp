@@ -12,7 +12,7 @@
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/verdict/excuses.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -16,7 +16,7 @@
 #include <system_error>
 
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"

@@ -142,12 +142,4 @@ std::optional<std::string> final_write_of(std::string_view value) {
            printable(value.substr(stem.size(), dot - stem.size()));
 }
 
-NodeSet nodes_in(std::string_view text) {
-    const std::string words = " " + std::string(text) + " ";
-    NodeSet nodes;
-    for (const NodeId id : NodeSet::first(max_nodes))
-        if (words.find(" " + name_of(id) + " ") != std::string::npos) nodes.insert(id);
-    return nodes;
-}
-
 }  // namespace whitewater::kv

@@ -45,9 +45,6 @@ bool is_final_label(std::string_view shown);
 // Returns "Whitewater's final write #2 by c1" for the value "closing1.2"; otherwise nullopt.
 std::optional<std::string> final_write_of(std::string_view value);
 
-// Returns the servers whose names are words of the text.
-NodeSet nodes_in(std::string_view text);
-
 ResultWord word_for(OperationKind kind, const OperationResult& result);
 // Returns the response that the client received; nullopt if the outcome is unknown. `text` is the
 // text of the `result` event.

@@ -1,5 +1,5 @@
 // The functions of whitewater.h, as frames.
-#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe.hpp"
 
 #include <fmt/format.h>
 
@@ -12,8 +12,8 @@
 
 #include "raft/guest/adapter.hpp"
 #include "raft/interface/consensus.hpp"
-#include "scenarios/adapters/pipe_server.hpp"
-#include "scenarios/adapters/program.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe_server.hpp"
+#include "scenarios/adapters/pipe_protocol/program.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/text.hpp"
 

@@ -1,5 +1,5 @@
 // Executing the frames of an answer.
-#include "scenarios/adapters/pipe_server.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe_server.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "raft/guest/whitewater.h"
-#include "scenarios/adapters/program.hpp"
+#include "scenarios/adapters/pipe_protocol/program.hpp"
 
 namespace whitewater::programs {
 

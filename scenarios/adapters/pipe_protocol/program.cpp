@@ -1,5 +1,5 @@
 // Talking to a program in frames.
-#include "scenarios/adapters/program.hpp"
+#include "scenarios/adapters/pipe_protocol/program.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

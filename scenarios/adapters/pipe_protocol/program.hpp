@@ -9,7 +9,7 @@
 #include <string>
 
 #include "scenarios/adapters/child.hpp"
-#include "scenarios/adapters/frame.hpp"
+#include "scenarios/adapters/pipe_protocol/frame.hpp"
 #include "scenarios/adapters/transport/executable.hpp"
 
 namespace whitewater::programs {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

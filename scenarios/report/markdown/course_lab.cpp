@@ -10,7 +10,7 @@
 
 #include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/run/faults/injector.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/sections.hpp"
-#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

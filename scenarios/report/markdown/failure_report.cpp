@@ -17,7 +17,7 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/shrink/convincing.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

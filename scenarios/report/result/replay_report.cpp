@@ -8,7 +8,7 @@
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

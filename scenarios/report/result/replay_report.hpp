@@ -6,7 +6,7 @@
 
 #include "scenarios/explain/explanation.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

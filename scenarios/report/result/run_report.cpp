@@ -14,9 +14,9 @@
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/run/observers/aftermath.hpp"
-#include "scenarios/verdict/crash.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -9,7 +9,7 @@
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/explain/gist.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

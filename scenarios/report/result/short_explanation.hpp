@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::scenarios {

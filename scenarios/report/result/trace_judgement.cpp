@@ -11,7 +11,7 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/check.hpp"
 

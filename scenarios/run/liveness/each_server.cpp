@@ -7,7 +7,7 @@
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/faults/elect.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

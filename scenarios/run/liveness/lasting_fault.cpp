@@ -7,7 +7,7 @@
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {

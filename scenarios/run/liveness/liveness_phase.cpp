@@ -13,7 +13,7 @@
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/setup/selection.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {

@@ -13,7 +13,7 @@
 #include "scenarios/language/setup.hpp"
 #include "scenarios/run/liveness/recovery_limit.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -12,7 +12,7 @@
 #include "raft/invariants/safety/known.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/language/vocabulary.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -12,8 +12,8 @@
 #include "scenarios/run/conditions/conditions.hpp"
 #include "scenarios/run/setup/run_options.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "scenarios/verdict/judge.hpp"
-#include "scenarios/verdict/verdict.hpp"
 
 namespace whitewater::scenarios {
 

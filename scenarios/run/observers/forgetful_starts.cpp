@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

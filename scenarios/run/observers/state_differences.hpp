@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "kv/cluster/cluster.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

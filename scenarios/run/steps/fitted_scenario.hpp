@@ -11,7 +11,7 @@
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

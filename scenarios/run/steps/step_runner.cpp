@@ -9,7 +9,7 @@
 #include "scenarios/run/conditions/what_it_saw.hpp"
 #include "scenarios/run/liveness/recovery_clients.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -21,7 +21,7 @@
 #include "scenarios/run/setup/selection.hpp"
 #include "scenarios/run/setup/step_inputs.hpp"
 #include "scenarios/run/steps/step_sequence.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

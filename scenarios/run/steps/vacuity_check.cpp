@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "scenarios/run/steps/step_runner.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -8,7 +8,7 @@
 #include "scenarios/run/faults/chaos_run.hpp"
 #include "scenarios/run/faults/injector.hpp"
 #include "scenarios/run/setup/step_inputs.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::scenarios {
 

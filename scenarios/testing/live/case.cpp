@@ -12,7 +12,7 @@
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/counterexample.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::test::detail {

@@ -13,7 +13,7 @@
 #include "scenarios/run/setup/overrides.hpp"
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/triage/project/known_bug.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

@@ -7,7 +7,7 @@
 
 #include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/triage/causes/separation.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios {
 

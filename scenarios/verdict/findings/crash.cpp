@@ -1,5 +1,5 @@
 // Parses what a crashing program prints, with one reader for each language or runtime.
-#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 
 #include <fmt/format.h>
 

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/verdict/crash.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {

@@ -1,5 +1,5 @@
 // Converts between violations, findings, and the findings of a trace.
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include "raft/invariants/judge/table.hpp"
 #include "raft/invariants/safety/findings.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
-#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
 

@@ -11,7 +11,7 @@
 #include "kv/linearizability/checker.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/invariants/safety/findings.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/check_failure.hpp"
 #include "sim/trace/trace.hpp"
 #include "sim/world/world.hpp"

@@ -1,5 +1,5 @@
 // Names and ranks verdicts.
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 

@@ -9,7 +9,7 @@
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved_explanation.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"

@@ -8,7 +8,7 @@
 #include "scenarios/triage/causes/grouping.hpp"
 #include "scenarios/triage/causes/ingredients.hpp"
 #include "scenarios/triage/causes/separation.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios::cause_test {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "kv/cluster/observers/offline.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tests/scenarios/run/play.hpp"
 #include "tests/scenarios/verdict/altered_raft.hpp"
 

@@ -1,5 +1,5 @@
 // The IDs of findings, what they involve, and their way into traces and back.
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 #include <nlohmann/json.hpp>
 

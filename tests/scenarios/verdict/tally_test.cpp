@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 
 namespace whitewater::scenarios::tally_test {
 namespace {

@@ -1,5 +1,5 @@
 // Every verdict that a run can have, each with a scenario that leads to it.
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 #include <gtest/gtest.h>
 

@@ -6,7 +6,7 @@
 #include "scenarios/run/liveness/liveness_phase.hpp"
 #include "scenarios/run/liveness/service_check.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/tally.hpp"
 #include "tests/scenarios/adapters/declared.hpp"

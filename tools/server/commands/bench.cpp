@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/prng.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/config/spellings.hpp"

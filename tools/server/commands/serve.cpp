@@ -3,7 +3,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/server/commands/commands.hpp"
 #include "tools/server/report/log.hpp"
 #include "tools/server/server.hpp"

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "scenarios/adapters/child.hpp"
-#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/run/setup/common_ground.hpp"

@@ -11,9 +11,9 @@
 #include <optional>
 #include <vector>
 
-#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 
 namespace whitewater::tools {
 

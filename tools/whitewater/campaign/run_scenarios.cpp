@@ -6,7 +6,7 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/run/observers/aftermath.hpp"
 #include "scenarios/shrink/convincing.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/pipeline.hpp"

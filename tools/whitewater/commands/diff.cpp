@@ -1,7 +1,7 @@
 // whitewater diff: compares two traces.
 
 #include "tools/whitewater/traces/diff/diff.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"

@@ -3,7 +3,7 @@
 #include "scenarios/language/hints/hints.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/scenario.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/library.hpp"

@@ -1,10 +1,10 @@
 // whitewater shrink: finds the shortest scenario that fails in the same way.
 #include "scenarios/triage/causes/failure_pattern.hpp"
-#include "tools/whitewater/campaign/classify/shrink_alone.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
+#include "tools/whitewater/campaign/trials/shrink_alone.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -10,7 +10,7 @@
 
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/report/markdown/common_name.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "scenarios/report/saved/upgrade_verdict.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {

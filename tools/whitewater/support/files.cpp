@@ -11,7 +11,7 @@
 #include <memory>
 #include <system_error>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -12,7 +12,7 @@
 
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/language/quantity.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"

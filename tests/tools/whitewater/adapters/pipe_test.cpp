@@ -1,5 +1,5 @@
 // Tests that the pipe carries each field of whitewater.h, with a harness that only takes notes.
-#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe.hpp"
 
 #include <fmt/format.h>
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "scenarios/triage/version.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/hash.hpp"
 
 namespace whitewater::scenarios {

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {

@@ -8,7 +8,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/run/run.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"

@@ -70,8 +70,8 @@ ww_bytes ask_for_state(ww_harness* /*self*/, std::uint64_t index) {
 // Returns a harness that passes the server's actions to Whitewater, which is another process. Each
 // function writes one frame to the pipe, whose letter names the action.
 ww_harness harness_for(const ww_start& start) {
-    // scenarios/adapters/pipe_server.cpp reads these frames. A FrameWriter ends its frame when it
-    // is destroyed.
+    // scenarios/adapters/pipe_protocol/pipe_server.cpp reads these frames. A FrameWriter ends its
+    // frame when it is destroyed.
     using Self = ww_harness*;
     using Number = std::uint64_t;
     is_recorded = start.is_recorded != 0;

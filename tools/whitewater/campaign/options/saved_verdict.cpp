@@ -10,7 +10,7 @@
 
 #include "scenarios/triage/causes/separation.hpp"
 #include "scenarios/triage/project/project.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "scenarios/report/result/run_report.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"

@@ -6,10 +6,10 @@
 #include <array>
 
 #include "scenarios/triage/comparison.hpp"
-#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/replay/folder_raft.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/first_difference.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 #include "tools/whitewater/campaign/versions/base.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/progress.hpp"

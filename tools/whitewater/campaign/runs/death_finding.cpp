@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "raft/invariants/safety/old_signatures.hpp"
-#include "scenarios/verdict/crash.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
 #include "tools/whitewater/support/progress.hpp"

@@ -7,7 +7,7 @@
 #include <cstdint>
 
 #include "scenarios/adapters/captured_output.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"

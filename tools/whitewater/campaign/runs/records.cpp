@@ -5,7 +5,7 @@
 
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/report/saved/saved_lab_title.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 
 namespace whitewater::tools {

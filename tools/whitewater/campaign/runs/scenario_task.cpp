@@ -9,7 +9,7 @@
 
 #include "scenarios/run/run.hpp"
 #include "scenarios/triage/causes/ingredients.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"

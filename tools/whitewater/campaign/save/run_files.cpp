@@ -11,7 +11,7 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/json.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "scenarios/triage/causes/grouping.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 

@@ -10,7 +10,7 @@
 #include "scenarios/language/vocabulary.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/run/observers/feature_watch.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"

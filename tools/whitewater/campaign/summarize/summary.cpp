@@ -5,7 +5,7 @@
 
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/language/parse/suggest.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"

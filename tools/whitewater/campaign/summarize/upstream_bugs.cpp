@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/load.hpp"

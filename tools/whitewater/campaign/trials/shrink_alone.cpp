@@ -1,10 +1,10 @@
 // Gives a single failure a classifier of its own.
-#include "tools/whitewater/campaign/classify/shrink_alone.hpp"
+#include "tools/whitewater/campaign/trials/shrink_alone.hpp"
 
 #include "scenarios/language/step_queries.hpp"
-#include "tools/whitewater/campaign/classify/trials.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 
 namespace whitewater::tools {
 

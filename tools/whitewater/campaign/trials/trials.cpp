@@ -1,5 +1,5 @@
 // Varies the seed and the Raft of a run, and passes these trials to workers.
-#include "tools/whitewater/campaign/classify/trials.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 
 #include <algorithm>
 #include <string>

@@ -15,7 +15,7 @@
 #include <memory>
 #include <span>
 
-#include "scenarios/verdict/crash.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::tools {

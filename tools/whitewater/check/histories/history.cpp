@@ -15,7 +15,7 @@
 #include "kv/linearizability/history/history.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/check/histories/clocks.hpp"
 #include "tools/whitewater/check/histories/guesses.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "kv/linearizability/recorded/log.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::tools {
 

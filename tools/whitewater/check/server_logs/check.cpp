@@ -5,7 +5,7 @@
 
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/result/run_report.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/check/server_logs/judge.hpp"
 #include "tools/whitewater/check/traces/check.hpp"

@@ -9,7 +9,7 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/exemption.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "scenarios/report/result/trace_judgement.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/importers/server_logs/server_logs.hpp"
 

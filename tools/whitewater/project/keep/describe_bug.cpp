@@ -7,12 +7,12 @@
 
 #include "scenarios/triage/project/known_bug.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/classify/shrink_alone.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/replay/to_shrink.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/trials/shrink_alone.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"

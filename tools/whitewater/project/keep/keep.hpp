@@ -4,7 +4,7 @@
 #include <string>
 
 #include "scenarios/triage/project/project.hpp"
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::tools {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "raft/invariants/safety/findings.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 

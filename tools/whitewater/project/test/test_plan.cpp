@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <random>
 
-#include "scenarios/adapters/pipe.hpp"
+#include "scenarios/adapters/pipe_protocol/pipe.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/verdict/tally.hpp"

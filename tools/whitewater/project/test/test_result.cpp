@@ -9,7 +9,7 @@
 
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/triage/known_causes.hpp"
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/plan/plan.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "scenarios/verdict/findings.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/runs/engine.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"

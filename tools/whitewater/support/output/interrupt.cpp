@@ -6,7 +6,7 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "scenarios/verdict/verdict.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 
 namespace whitewater::tools {
 
