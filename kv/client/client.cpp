@@ -1,9 +1,9 @@
 // How a client finds the leader, and when it retries.
-#include "kv/store/client.hpp"
+#include "kv/client/client.hpp"
 
 #include <algorithm>
 
-#include "kv/store/connections.hpp"
+#include "kv/client/connections.hpp"
 #include "kv/store/transaction_requests.hpp"
 #include "raft/interface/consensus.hpp"
 #include "sim/base/check.hpp"

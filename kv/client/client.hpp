@@ -9,7 +9,7 @@
 
 #include "kv/store/command.hpp"
 #include "sim/base/prng.hpp"
-#include "sim/machine/process.hpp"
+#include "sim/interface/process.hpp"
 
 namespace whitewater::kv {
 

@@ -1,5 +1,5 @@
 // Decides which client requests reach a server, and turns the server's answers into replies.
-#include "kv/store/connections.hpp"
+#include "kv/client/connections.hpp"
 
 namespace whitewater::kv {
 

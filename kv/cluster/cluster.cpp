@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "kv/client/connections.hpp"
 #include "kv/cluster/forced_cluster.hpp"
-#include "kv/store/connections.hpp"
 #include "raft/invariants/audit/audited_server.hpp"
 #include "raft/server/server.hpp"
 

@@ -11,12 +11,12 @@
 #include <string_view>
 #include <vector>
 
+#include "kv/client/client.hpp"
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/operation_tracker.hpp"
 #include "kv/cluster/observers/server_view.hpp"
 #include "kv/cluster/observers/trace_emitter.hpp"
-#include "kv/store/client.hpp"
-#include "kv/store/replica.hpp"
+#include "kv/replica/replica.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check_failure.hpp"

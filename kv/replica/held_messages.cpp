@@ -1,5 +1,5 @@
 // Keeps the held messages in a heap, and links those that can make each other redundant.
-#include "kv/store/held_messages.hpp"
+#include "kv/replica/held_messages.hpp"
 
 #include <algorithm>
 

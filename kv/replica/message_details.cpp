@@ -1,5 +1,5 @@
 // Chooses the fields that a trace records for each kind of message.
-#include "kv/store/message_details.hpp"
+#include "kv/replica/message_details.hpp"
 
 #include <array>
 

@@ -1,10 +1,10 @@
 // How a replica executes the effects of consensus: observations, writes, and messages.
-#include "kv/store/replica.hpp"
+#include "kv/replica/replica.hpp"
 
 #include <algorithm>
 #include <utility>
 
-#include "kv/store/message_details.hpp"
+#include "kv/replica/message_details.hpp"
 #include "raft/storage/saved_files.hpp"
 #include "sim/base/check.hpp"
 

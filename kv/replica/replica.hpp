@@ -6,13 +6,13 @@
 #include <optional>
 #include <vector>
 
+#include "kv/replica/held_messages.hpp"
 #include "kv/store/command.hpp"
-#include "kv/store/held_messages.hpp"
 #include "kv/store/store.hpp"
 #include "raft/interface/consensus.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "sim/base/fifo.hpp"
-#include "sim/machine/process.hpp"
+#include "sim/interface/process.hpp"
 
 namespace whitewater::kv {
 

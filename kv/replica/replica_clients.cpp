@@ -5,9 +5,9 @@
 #include <array>
 #include <utility>
 
-#include "kv/store/connections.hpp"
-#include "kv/store/message_details.hpp"
-#include "kv/store/replica.hpp"
+#include "kv/client/connections.hpp"
+#include "kv/replica/message_details.hpp"
+#include "kv/replica/replica.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/guest/own_state/request.hpp"
 #include "sim/base/check.hpp"

@@ -22,7 +22,7 @@
 // With hidden_log, `commit` and `apply` only repeat a server's status, and the numbers of
 // `recovered` mean nothing.
 //
-// message_details.cpp chooses the details of a message, and sim/trace/fault_events.cpp
+// kv/replica/message_details.cpp chooses the details of a message, and sim/trace/fault_events.cpp
 // those of a fault. A fault of machines has `nodes`, one of links or messages has `from` and `to`,
 // and a partition has `groups`. An empty set is left out, so a `heal` without `nodes` heals
 // everything.

@@ -1,5 +1,5 @@
 // Encoding and decoding of messages.
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"

@@ -126,8 +126,8 @@ void Raft::handle_request_vote_request(NodeId from, const RequestVote& m) {
     if (!std::holds_alternative<Follower>(role_)) become_follower(nobody);
     restart_election_timer();
     // The reply waits until the vote is durable (Outgoing::after, enforced by
-    // kv/store/replica.cpp). A voter that crashed and forgot its vote could vote again in the same
-    // term.
+    // kv/replica/replica.cpp). A voter that crashed and forgot its vote could vote again in the
+    // same term.
     send<RequestVoteReply>(from, hard_state_token()) = granted;
     promise(Promise::Kind::vote);
 }

@@ -5,7 +5,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "raft/storage/refusal.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/overloaded.hpp"

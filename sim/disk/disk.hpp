@@ -11,7 +11,7 @@
 #include "sim/base/time.hpp"
 #include "sim/disk/file_image.hpp"
 #include "sim/faults/fault.hpp"
-#include "sim/machine/settings.hpp"
+#include "sim/interface/settings.hpp"
 #include "sim/network/repeat_counter.hpp"
 
 namespace whitewater::sim {

@@ -12,8 +12,8 @@
 #include "sim/base/prng.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/fault.hpp"
-#include "sim/machine/process.hpp"
-#include "sim/machine/settings.hpp"
+#include "sim/interface/process.hpp"
+#include "sim/interface/settings.hpp"
 #include "sim/network/repeat_counter.hpp"
 #include "sim/trace/trace.hpp"
 

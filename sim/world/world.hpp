@@ -14,8 +14,8 @@
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/fault.hpp"
-#include "sim/machine/process.hpp"
-#include "sim/machine/settings.hpp"
+#include "sim/interface/process.hpp"
+#include "sim/interface/settings.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::sim {

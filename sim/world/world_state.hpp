@@ -14,7 +14,7 @@
 #include "sim/base/check_failure.hpp"
 #include "sim/disk/disk.hpp"
 #include "sim/faults/fault.hpp"
-#include "sim/machine/process.hpp"
+#include "sim/interface/process.hpp"
 #include "sim/network/network.hpp"
 #include "sim/trace/trace.hpp"
 #include "sim/world/clock.hpp"

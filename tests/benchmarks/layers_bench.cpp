@@ -3,7 +3,7 @@
 
 #include <variant>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "raft/storage/storage.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/prng.hpp"

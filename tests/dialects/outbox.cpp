@@ -5,8 +5,8 @@
 #include <utility>
 #include <variant>
 
+#include "raft/codec/codec.hpp"
 #include "raft/guest/adapter.hpp"
-#include "raft/server/codec.hpp"
 #include "tests/dialects/spoken.hpp"
 
 namespace whitewater::dialects {

@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
+#include "raft/codec/codec.hpp"
 #include "raft/guest/adapter.hpp"
 #include "raft/guest/bookkeeping/observer.hpp"
-#include "raft/server/codec.hpp"
 
 namespace whitewater::dialects {
 

@@ -1,6 +1,6 @@
 // Fuzzes the messages that a server receives. Each message has exactly one encoding, and no message
 // makes the server break the rules that don't depend on its peers.
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "kv/store/command.hpp"
 #include "kv/store/store.hpp"
 #include "sim/base/check.hpp"
@@ -35,7 +35,7 @@ void check_client_traffic(ByteView bytes) {
     }
 }
 
-// Returns the packet with a valid checksum, whose seed is the tag (raft/server/codec.hpp).
+// Returns the packet with a valid checksum, whose seed is the tag (raft/codec/codec.hpp).
 Bytes with_valid_checksum(ByteView packet) {
     Bytes bytes(packet.begin(), packet.end());
     if (bytes.size() < 8) return bytes;

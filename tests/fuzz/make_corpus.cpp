@@ -14,7 +14,7 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/command.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/run.hpp"
 #include "sim/base/check.hpp"

@@ -1,7 +1,7 @@
 // Runs the server and checks it after each step.
 #include "tests/fuzz/watched_server.hpp"
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "sim/base/check.hpp"
 #include "tests/fuzz/overwrite.hpp"
 

@@ -46,7 +46,7 @@ TEST(DependencyRule, AllowsIncludesOfLowerLayers) {
     };
     EXPECT_TRUE(keeps("sim/world/world.cpp", "sim/base/time.hpp"));
     EXPECT_TRUE(keeps("raft/core/log.cpp", "sim/base/ids.hpp"));
-    EXPECT_TRUE(keeps("kv/store/replica.cpp", "raft/core/raft.hpp"));
+    EXPECT_TRUE(keeps("kv/replica/replica.cpp", "raft/core/raft.hpp"));
     EXPECT_TRUE(keeps("kv/cluster/cluster.cpp", "sim/world/world.hpp"));
     EXPECT_TRUE(keeps("scenarios/run/run.cpp", "kv/cluster/cluster.hpp"));
     EXPECT_TRUE(keeps("tools/whitewater/run.cpp", "scenarios/run/run.hpp"));

@@ -11,7 +11,7 @@ include(${CMAKE_CURRENT_LIST_DIR}/optimization.cmake)
 # Larger groups compile faster from scratch, but slower after a small change.
 function(whitewater_group_of path group)
   # scenarios/bugs/weave can replace only whole units: `kv_replica`, `no_bugs`, and `raft`.
-  if(path MATCHES "^kv/store/(store|replica.*)\\.cpp$")
+  if(path MATCHES "^kv/(store/store|replica/replica.*)\\.cpp$")
     set(name kv_replica)
   elseif(path STREQUAL scenarios/bugs/none.cpp)
     set(name no_bugs)

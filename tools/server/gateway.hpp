@@ -3,7 +3,7 @@
 
 #include <deque>
 
-#include "kv/store/client.hpp"
+#include "kv/client/client.hpp"
 #include "kv/store/transaction.hpp"
 #include "tools/server/config/config.hpp"
 #include "tools/server/machine/real_machine.hpp"

@@ -5,7 +5,7 @@
 
 #include "kv/cluster/observers/server_view.hpp"
 #include "kv/cluster/observers/trace_emitter.hpp"
-#include "kv/store/replica.hpp"
+#include "kv/replica/replica.hpp"
 #include "tools/server/config/config.hpp"
 #include "tools/server/disk/starts.hpp"
 #include "tools/server/machine/real_machine.hpp"

@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
+#include "kv/client/client.hpp"
 #include "kv/cluster/observers/real_time_order_checker.hpp"
 #include "kv/linearizability/history/history.hpp"
-#include "kv/store/client.hpp"
 #include "kv/store/store.hpp"
 #include "raft/interface/types.hpp"
 #include "raft/invariants/safety/findings.hpp"

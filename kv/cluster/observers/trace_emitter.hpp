@@ -3,8 +3,8 @@
 
 #include <string_view>
 
+#include "kv/client/client.hpp"
 #include "kv/cluster/observers/server_view.hpp"
-#include "kv/store/client.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/core/configuration_log.hpp"
 #include "raft/interface/observation.hpp"

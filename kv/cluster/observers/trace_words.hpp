@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "kv/store/client.hpp"
+#include "kv/client/client.hpp"
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
 #include "sim/trace/trace.hpp"

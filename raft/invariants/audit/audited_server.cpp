@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <bit>
 
+#include "raft/codec/codec.hpp"
 #include "raft/invariants/audit/auditors.hpp"
-#include "raft/server/codec.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft::audit {

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "kv/client/client.hpp"
 #include "kv/cluster/cluster.hpp"
 #include "kv/cluster/workload.hpp"
-#include "kv/store/client.hpp"
 #include "scenarios/language/condition.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/conditions/message_counts.hpp"

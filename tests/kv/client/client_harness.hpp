@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/store/client.hpp"
+#include "kv/client/client.hpp"
 #include "tests/kv/store/process_harness.hpp"
 
 namespace whitewater::kv {

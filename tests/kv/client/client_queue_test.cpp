@@ -1,5 +1,5 @@
 // How a client queues and abandons operations.
-#include "tests/kv/store/client_harness.hpp"
+#include "tests/kv/client/client_harness.hpp"
 
 namespace whitewater::kv::client_queue_test {
 namespace {

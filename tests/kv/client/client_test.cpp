@@ -1,5 +1,5 @@
 // How a client finds the leader, retries, and gives up.
-#include "tests/kv/store/client_harness.hpp"
+#include "tests/kv/client/client_harness.hpp"
 
 namespace whitewater::kv::client_test {
 namespace {

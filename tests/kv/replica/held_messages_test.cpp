@@ -1,5 +1,5 @@
 // Held messages leave when their write is durable, in order, and without those that are redundant.
-#include "kv/store/held_messages.hpp"
+#include "kv/replica/held_messages.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

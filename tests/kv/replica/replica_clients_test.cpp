@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "tests/kv/store/scripted_consensus.hpp"
+#include "tests/kv/replica/scripted_consensus.hpp"
 
 namespace whitewater::kv::replica_clients_test {
 namespace {

@@ -1,5 +1,5 @@
 // How the consensus follows its script, and what the harness records.
-#include "tests/kv/store/scripted_consensus.hpp"
+#include "tests/kv/replica/scripted_consensus.hpp"
 
 #include "sim/base/overloaded.hpp"
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "kv/store/replica.hpp"
+#include "kv/replica/replica.hpp"
 #include "tests/kv/store/process_harness.hpp"
 
 namespace whitewater::kv {

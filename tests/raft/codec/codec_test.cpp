@@ -1,5 +1,5 @@
 // Messages as bytes: everything that was encoded can be decoded, and nothing else.
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "tests/raft/core/elections.hpp"
 
 namespace whitewater::raft::election_test {

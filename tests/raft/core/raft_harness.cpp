@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "sim/base/check.hpp"
 #include "tests/raft/core/text.hpp"
 

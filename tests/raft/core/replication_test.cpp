@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "tests/raft/core/raft_harness.hpp"
 
 namespace whitewater::raft::replication_test {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "raft/server/codec.hpp"
+#include "raft/codec/codec.hpp"
 #include "sim/base/check.hpp"
 #include "tests/raft/core/raft_harness.hpp"
 

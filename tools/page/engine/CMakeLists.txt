@@ -52,7 +52,8 @@ list(APPEND sources ${woven} ${root}/scenarios/bugs/planted.cpp)
 # Each page carries the module, so code that runs only before or after a run is made small. So are
 # the steps of a scenario, which are few beside its events, the audit, which few runs use, and what
 # serves only other Rafts.
-string(JOIN "|" seldom /scenarios/ /kv/linearizability/ /kv/store/connections /kv/store/trace_schema
+string(JOIN "|" seldom /scenarios/ /kv/linearizability/ /kv/client/connections
+  /kv/store/trace_schema
   /raft/invariants/audit/ /raft/invariants/judge/ /safety/known /safety/causes /safety/findings
   /safety/old_signatures /safety/checks/sequences /sim/disk/file_system/ /sim/trace/files/header
   /sim/trace/names /sim/trace/upgrade/)

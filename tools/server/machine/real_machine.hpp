@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "sim/machine/process.hpp"
+#include "sim/interface/process.hpp"
 #include "sim/trace/files/journal.hpp"
 #include "tools/server/disk/descriptor.hpp"
 #include "tools/server/disk/disk.hpp"

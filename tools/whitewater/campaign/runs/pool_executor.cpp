@@ -32,8 +32,9 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 // indices into `scenarios`. REQUIRES: `scenarios` isn't empty, and outlives the pool.
 Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
     const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
-    PoolOptions pool_options{
-        .jobs = options_.jobs, .batch = scenarios_per_batch, .report = [this](const Activity&) { report_(); }};
+    PoolOptions pool_options{.jobs = options_.jobs,
+                             .batch = scenarios_per_batch,
+                             .report = [this](const Activity&) { report_(); }};
     // The limits on the work don't end a recording, but Ctrl-C does.
     pool_options.is_interrupted = options_.is_interrupted;
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
