@@ -12,6 +12,7 @@
 #include "scenarios/run/steps/vacuity_check.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 
 namespace whitewater::scenarios {
 

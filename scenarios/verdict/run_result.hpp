@@ -53,7 +53,7 @@ struct RunResult {
     std::vector<std::string> warnings;  // these don't affect the verdict
     std::set<std::string> known;        // the words of RunOptions::known that excused something
     std::vector<raft::SkippedCheck> skipped;  // checks that lacked evidence
-    std::string void_reason;                  // see exemption.hpp; empty: no check is void
+    std::string void_reason;                  // see void_checks.hpp; empty: no check is void
     std::uint64_t fingerprint = 0;
     RunFigures figures;
     // Everything that didn't count. `known`, `skipped`, and `void_reason` are parts of it.

@@ -7,7 +7,7 @@
 
 #include "kv/cluster/observers/operation_tracker.hpp"
 #include "kv/linearizability/history/history.hpp"
-#include "raft/invariants/safety/known.hpp"
+#include "raft/invariants/safety/causes.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "sim/trace/trace.hpp"
 

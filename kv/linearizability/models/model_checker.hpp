@@ -1,8 +1,8 @@
 // Checks histories of any object that you describe by a state and its steps.
 //
-// The checker in checker.hpp is fast but knows only one object, a store. This one works for each
-// object and searches through possible orders. In the worst case that takes exponential time. A
-// model is a type with these members:
+// `whitewater check` has a fast checker that knows only one object, a store. This one works for
+// each object and searches through possible orders. In the worst case that takes exponential time.
+// A model is a type with these members:
 //
 //     using State = ...;   // what the object remembers; must be copyable and comparable with <
 //     using Call = ...;    // what a client asks for
@@ -26,7 +26,22 @@
 //     static std::vector<std::uint64_t> ranks(const std::vector<const Call*>& calls,
 //                                             const State& initial);
 //
-// See models.hpp for examples: a lock, a queue, a stack, and registers.
+// Link the CMake target whitewater::linearizability, and pass the operations to check_model():
+//
+//     struct Counter {
+//         using State = int;
+//         using Call = int;    // adds this amount
+//         using Answer = int;  // the new total
+//         static State initial() { return 0; }
+//         static bool step(State& total, const Call& amount, const Answer* answer) {
+//             total += amount;
+//             return answer == nullptr || *answer == total;
+//         }
+//     };
+//     const std::vector<ModelOperation<Counter>> operations = {
+//         {.call = 2, .answer = 2, .called = 1, .returned = 2},
+//         {.call = 3, .answer = 5, .called = 3, .returned = 4}};
+//     const bool is_linearizable = check_model(operations).judgement == Judgement::ok;
 #pragma once
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // Finds the earliest violation that shares a term, a vote, an entry, or a configuration with
 // another.
-#include "raft/invariants/safety/known.hpp"
+#include "raft/invariants/safety/causes.hpp"
 
 #include <algorithm>
 #include <set>

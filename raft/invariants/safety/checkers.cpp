@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "raft/invariants/safety/known.hpp"
+#include "raft/invariants/safety/causes.hpp"
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "sim/base/check.hpp"
 

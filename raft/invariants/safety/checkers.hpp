@@ -17,7 +17,7 @@
 #include "raft/interface/observation.hpp"
 #include "raft/invariants/safety/entries.hpp"
 #include "raft/invariants/safety/findings.hpp"
-#include "raft/invariants/safety/known.hpp"
+#include "raft/invariants/safety/ledger.hpp"
 #include "raft/invariants/safety/observed_server.hpp"
 #include "raft/invariants/safety/safety.hpp"
 #include "sim/base/ids.hpp"

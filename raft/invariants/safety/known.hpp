@@ -1,20 +1,13 @@
 // Known findings, which the user lists with `--known`, and the violations that follow from them.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <memory>
 #include <optional>
-#include <set>
 #include <span>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
-#include "raft/invariants/judge/fact_set.hpp"
-#include "raft/invariants/judge/traits.hpp"
 #include "raft/invariants/safety/findings.hpp"
 #include "raft/invariants/safety/observed_server.hpp"
 #include "raft/invariants/safety/safety.hpp"
@@ -123,86 +116,6 @@ class KnownHazards {
     static bool explains(const Hazard& hazard, Symptom symptom, const ObservedCluster& cluster);
 
     std::vector<Hazard> hazards_;
-};
-
-// Links each violation to the earlier one that it depends on, so that a report blames only that.
-//
-// n2 asks for votes before term 3 is on its disk, and never crashes. In term 5, n1 votes for a
-// candidate with a shorter log, and a committed entry is lost. n2's request is the run's first
-// violation, but the loss has nothing to do with term 3, so there is no link.
-
-// The violations of one run, and their links. Two violations are linked if the first can lead to
-// the second, both concern the same term, vote, or entry, and the first one's risk has come true.
-// That is stricter than what `--known` excuses.
-class Causes {
-  public:
-    // Finding a link takes a pass over the earlier violations, so their number is limited.
-    bool has_room() const { return violations_.size() < 5000; }
-    void add(const Violation& violation, const ObservedCluster& cluster);
-    void restarted(NodeId server, CastVote found) { hazards_.restarted(server, found); }
-    // Notes the state in which a server has panicked or exited.
-    void stopped(const ObservedCluster& cluster);
-
-    // Returns the violations at this event and all that they depend on, in the order of time.
-    std::vector<Violation> leading_to(std::uint64_t event) const;
-    // Returns the violations that the stop depends on, in the order of time.
-    std::vector<Violation> leading_to_stop() const { return chains_from({cause_of_stop_}); }
-
-  private:
-    using Position = std::optional<std::size_t>;  // in `violations_`
-
-    struct Linked {
-        Violation violation;
-        Position cause;
-        Term term;  // of its server
-        Configuration configuration;
-    };
-
-    Position wrong_configuration_behind(const Linked& effect, const ObservedCluster& cluster) const;
-    Position wrong_snapshot_behind(const Violation& effect, const ObservedCluster& cluster) const;
-    std::vector<Violation> chains_from(const std::vector<Position>& effects) const;
-
-    KnownHazards hazards_;  // each under the name of its position
-    std::vector<Linked> violations_;
-    Position cause_of_stop_;
-};
-
-// Judges the violations of one run as the checkers report them.
-
-class Causes;
-
-// Says why a violation can do no harm in its situation, worded to follow "That is harmless". Such a
-// violation is only advice. If this is empty, the violation is as severe as its check says.
-using Excuse = std::string_view;
-
-// Collects the violations of a run, and decides for each whether it fails the run, is only advice,
-// or follows from one listed with `--known`. It decides at once, because a rule may break a million
-// times, and because the decision depends on the servers' states at that moment.
-class Ledger {
-  public:
-    // Looks up in raft/invariants/judge/table.cpp why a violation with these facts is harmless.
-    // Returns an empty reason if it isn't, and nullopt if the behavior is no violation at all.
-    std::optional<Excuse> excuse_for(Check check, Facts facts) const;
-    // Returns true if the caller should describe the violation and add() it. Returns false if
-    // enough of its kind are recorded; then it is at most counted.
-    bool wants(Check check, Excuse excuse);
-    // Records the violation, as mere advice if `excuse` says why it is harmless. Sets aside the
-    // violations that follow from ones listed with `--known`.
-    void add(Violation violation, Excuse excuse, const ObservedCluster& cluster);
-
-    void restarted(NodeId server, CastVote found);
-    // Returns the `--known` value of a violation that explains a stop, a stall, or an unexpected
-    // state; or an empty string.
-    std::string known_cause_of(Symptom symptom, const ObservedCluster& cluster) const;
-
-    Traits traits;
-    Findings findings;
-    std::shared_ptr<Causes> causes;  // null unless a run is being explained
-
-  private:
-    KnownHazards known_hazards_;
-    // The harmless violations already described, so that each is described once.
-    std::set<std::pair<Check, Excuse>> advised_;
 };
 
 }  // namespace whitewater::raft

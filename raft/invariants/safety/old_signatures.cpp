@@ -241,7 +241,7 @@ constexpr Row others[] = {
 constexpr Row paths[] = {
     {"kv/store/transaction_execution.cpp", "kv/transactions/execution.cpp"},
     {"raft/guest/own_files/own_store.cpp", "raft/guest/files/own_store.cpp"},
-    {"raft/guest/own_state/own_state.cpp", "raft/guest/state/own_state.cpp"},
+    {"raft/guest/own_state/own_state.cpp", "raft/guest/state/own_snapshots.cpp"},
     {"raft/invariants/audit/audited_server.cpp", "raft/audit/audited_server.cpp"},
     {"raft/server/server.cpp", "raft/server.cpp"},
     {"scenarios/adapters/transport/pipes.cpp", "scenarios/programs/transport/pipes.cpp"},

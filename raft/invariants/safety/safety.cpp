@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/invariants/safety/causes.hpp"
 #include "raft/invariants/safety/checkers.hpp"
-#include "raft/invariants/safety/known.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::raft {

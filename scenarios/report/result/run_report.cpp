@@ -17,6 +17,7 @@
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/crash.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
@@ -245,7 +246,7 @@ std::string to_json(const Scenario& scenario, const RunResult& result, const std
     line["known"] = excused_json(result.excused);
     line["warnings"] = result.warnings;
     line["exemptions"] = exemptions_json(result.exemptions);
-    // These two repeat parts of the exemptions, for older programs.
+    // These two repeat parts of the exemptions. They stay, because scripts may read any field.
     line["not_checked"] = skipped_json(result.skipped);
     if (scenario.setup.liveness == LivenessScope::off)
         line["not_checked"].push_back({{"check", "recovery"}, {"reason", "liveness off"}});

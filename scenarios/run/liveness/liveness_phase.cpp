@@ -14,6 +14,7 @@
 #include "scenarios/run/setup/selection.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "sim/chaos/draw.hpp"
 
 namespace whitewater::scenarios {

@@ -5,6 +5,7 @@
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/run/observers/forgetful_starts.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 

@@ -4,6 +4,7 @@
 
 #include "kv/cluster/observers/offline.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "tests/scenarios/run/play.hpp"
 
 namespace whitewater::scenarios::administration_test {

@@ -7,6 +7,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/exemption.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 #include "tests/support/project_file.hpp"

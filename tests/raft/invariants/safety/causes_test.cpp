@@ -1,5 +1,5 @@
 // A wrong configuration is the cause of a later violation only if its server had a part in that.
-#include "raft/invariants/safety/known.hpp"
+#include "raft/invariants/safety/causes.hpp"
 
 #include <gtest/gtest.h>
 

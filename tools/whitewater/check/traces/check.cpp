@@ -11,6 +11,7 @@
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/substance.hpp"
+#include "scenarios/verdict/void_checks.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
