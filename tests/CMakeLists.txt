@@ -56,6 +56,13 @@ foreach(release 5f5205e2 ad55aacd 595007a6 4a4375fc 6ec30d48)
   set(check ${tests}/stored/${release}/check ${whitewater} ${PROJECT_SOURCE_DIR})
   whitewater_script(stored/${release} stored TIER ci COMMAND ${check})
 endforeach()
+foreach(release 595007a6 4a4375fc)  # their adapters in C++ have a stored library.json
+  whitewater_script(stored/${release}/cpp stored TIER ci
+    COMMAND ${tests}/stored/${release}/check ${whitewater} ${PROJECT_SOURCE_DIR} cpp_kit)
+endforeach()
+file(GLOB stored_scenarios ${tests}/stored/guests/*/*.scenario)
+whitewater_script(stored/scenarios_of_adapters stored
+  COMMAND ${whitewater} format ${stored_scenarios})
 set_property(TEST stored/5f5205e2 PROPERTY RESOURCE_LOCK ports)
 set(check ${tests}/stored/6ec30d48/check ${whitewater} ${PROJECT_SOURCE_DIR})
 foreach(language c cpp go python)
