@@ -1,4 +1,4 @@
-// Builds the steps, checks their claims, and puts them into words.
+// Builds the steps, checks their statements, and puts them into words.
 #include "scenarios/explain/explanation.hpp"
 
 #include <fmt/format.h>
@@ -8,25 +8,24 @@
 #include <utility>
 
 #include "kv/cluster/observers/membership.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/explain/builder/related_violations.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
-#include "scenarios/explain/claims/related_violations.hpp"
 #include "scenarios/explain/diverged_state.hpp"
 #include "scenarios/explain/file_story.hpp"
 #include "scenarios/explain/gist.hpp"
 #include "scenarios/explain/guest_log.hpp"
 #include "scenarios/explain/own_state_story.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
+#include "scenarios/explain/statements/verification.hpp"
 #include "sim/faults/kinds.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 
 namespace {
-
-// Explains the failure of a server that has just opened another version's disk.
 
 // Returns a sentence about the last start of the server that has stopped, or whose store has
 // failed, if that start changed its version. After a power loss, it returns nullopt, because a lost
@@ -62,122 +61,120 @@ void add_new(std::vector<T>& list, const std::vector<T>& added) {
 }
 
 Sentence sentence_of(const Step& step) {
-    Sentence sentence{words_of(step), {}, {}, remarks_of(step), {}};
-    for (const Claim& claim : step.claims) {
-        add_new(sentence.events, events_of(claim));
-        add_new(sentence.entries, entries_of(claim));
+    Sentence sentence{words_of(step), {}};
+    for (const Statement& statement : step.statements) {
+        add_new(sentence.events, statement.events());
+        add_new(sentence.entries, statement.entries);
+        for (const Remark& remark : statement.remarks) sentence.remarks.push_back(remark);
+        if (sentence.check.empty() || statement.topic == Topic::contradiction)
+            sentence.check = statement.check;
     }
-    for (const Claim& claim : step.claims) {
-        const auto* violation = std::get_if<ViolationClaim>(&claim);
-        if (violation != nullptr && sentence.check.empty()) sentence.check = violation->check;
-        if (std::holds_alternative<ContradictionClaim>(claim))
-            sentence.check = name_of(raft::Check::linearizability);
-    }
+    std::erase_if(sentence.entries, [](EntryId entry) { return entry.index == Index{}; });
     return sentence;
 }
 
-// Either a lease was too long or a voter didn't respect it, and the trace can't tell which.
-bool is_lease(const Claim& claim) {
-    const auto* event = std::get_if<EventClaim>(&claim);
-    return event != nullptr && event->record.kind == static_cast<sim::Kind>(TraceKind::leased);
+// Returns true if the statement only says that an event of this kind happened.
+bool tells_event(const Statement& statement, TraceKind kind) {
+    return statement.topic == Topic::event && has_kind(statement.subject().record, kind);
 }
 
-bool shows_the_failure(const Claim& claim) {
-    return std::holds_alternative<ContradictionClaim>(claim) ||
-           std::holds_alternative<RefusedStartClaim>(claim) ||
-           std::holds_alternative<TriggerClaim>(claim) || std::holds_alternative<WaitClaim>(claim);
+bool shows_the_failure(const Statement& statement) {
+    return statement.topic == Topic::contradiction || statement.topic == Topic::symptom ||
+           statement.topic == Topic::silence || statement.topic == Topic::wait;
 }
 
-// A broken property is the harm. If two leaders share a term, any earlier vote may be to blame.
-bool is_only_harm(const Claim& claim) {
-    const auto* violation = std::get_if<ViolationClaim>(&claim);
-    const auto check = violation == nullptr ? std::nullopt : raft::check_named(violation->check);
+// Returns true for a violation that doesn't show which server has erred.
+bool blames_nobody(const Statement& statement, const sim::Trace& trace) {
+    const std::optional<raft::Check> check = raft::check_named(statement.check);
+    // The learner n4 serves a read at the index that its leader gave it. If that index is too low,
+    // we can't tell which of the two has erred.
+    if (const NodeId server = statement.subject().record.node;
+        check == raft::Check::read_covers_writes && is_node(server) &&
+        TraceIndex(trace).server(server, statement.seq).role != raft::Role::leader)
+        return true;
+    // A broken property is the harm. If two leaders share a term, any earlier vote may be to blame.
     return check && raft::is_property(*check) && check != raft::Check::leader_append_only;
 }
 
-// The learner n4 serves a read at the index that its leader gave it. If that index is too low, we
-// can't tell which of the two has erred.
-bool is_read_of_follower(const Claim& claim, const sim::Trace& trace) {
-    const auto* violation = std::get_if<ViolationClaim>(&claim);
-    if (violation == nullptr || violation->check != name_of(raft::Check::read_covers_writes))
-        return false;
-    TraceIndex index(trace);
-    const NodeId server = index.event(violation->seq).node;
-    return is_node(server) && index.server(server, violation->seq).role != raft::Role::leader;
+template <class Condition>
+bool has_statement(const Step& step, Condition condition) {
+    return std::any_of(step.statements.begin(), step.statements.end(), condition);
 }
 
 // Violations before the event `grave` are only advice.
 void find_cause(const std::vector<Step>& steps, sim::Seq grave, const sim::Trace& trace,
                 Explanation& explanation) {
-    const auto has = [](const Step& step, const auto& is_it) {
-        return std::any_of(step.claims.begin(), step.claims.end(), is_it);
+    const auto is_wrong = [&](const Statement& statement) {
+        return statement.topic == Topic::violation ? statement.seq >= grave
+                                                   : !statement.gist.empty();
     };
-    const auto is_wrong = [&](const Claim& claim) {
-        const auto* violation = std::get_if<ViolationClaim>(&claim);
-        return violation != nullptr ? violation->seq >= grave : is_wrong_decision(claim);
+    const auto first_with = [&](const auto& condition) {
+        return std::find_if(steps.begin(), steps.end(),
+                            [&](const Step& step) { return has_statement(step, condition); });
     };
-    auto cause = std::find_if(steps.begin(), steps.end(), [&](const Step& step) {
-        return has(step, is_wrong) || has(step, is_lease);
+    // Either a lease was too long or a voter didn't respect it, and the trace can't tell which.
+    auto cause = first_with([&](const Statement& statement) {
+        return is_wrong(statement) || tells_event(statement, TraceKind::leased);
     });
-    if (cause != steps.end()) sum_up(*cause, trace, explanation);
-    explanation.is_decision =
-        cause != steps.end() && has(*cause, [&](const Claim& claim) {
-            return is_wrong(claim) && !is_only_harm(claim) && !is_read_of_follower(claim, trace);
+    if (cause != steps.end()) {
+        sum_up(*cause, explanation);
+        explanation.is_decision = has_statement(*cause, [&](const Statement& statement) {
+            return is_wrong(statement) && !blames_nobody(statement, trace);
         });
+    }
+    if (!explanation.is_decision) explanation.rule.clear();
     if (explanation.is_decision)
-        explanation.decision = explanation.gist;
-    else
-        explanation.rule.clear();
-    if (!explanation.rule.empty()) explanation.decision += " " + explanation.rule;
-    if (cause == steps.end())
-        cause = std::find_if(steps.begin(), steps.end(),
-                             [&](const Step& step) { return has(step, shows_the_failure); });
-    if (!steps.empty()) explanation.cause = seq_of(cause == steps.end() ? steps.back() : *cause);
+        explanation.decision =
+            explanation.gist + (explanation.rule.empty() ? "" : " ") + explanation.rule;
+    if (cause == steps.end()) cause = first_with(shows_the_failure);
+    if (!steps.empty()) explanation.cause = (cause == steps.end() ? steps.back() : *cause).seq();
+}
+
+// Drops the statements for which `condition` holds, and the steps that consisted of those.
+template <class Condition>
+void drop_statements(std::vector<Step>& steps, Condition condition) {
+    for (Step& step : steps) std::erase_if(step.statements, condition);
+    std::erase_if(steps, [](const Step& step) { return step.statements.empty(); });
 }
 
 // We can't tell which request an entry of a guest's own state machine holds. And its client may
 // give up before the timeout, because the server calls the outcome unknown.
-void drop_claims_about_effects(std::vector<Step>& steps) {
-    const auto is_unfounded = [](const Claim& claim) {
-        const auto* event = std::get_if<EventClaim>(&claim);
-        if (event == nullptr) return std::holds_alternative<FateClaim>(claim);
-        return has_kind(event->record, TraceKind::applied) ||
-               (has_kind(event->record, TraceKind::result) &&
-                ResultWord{event->record.label} == ResultWord::timeout);
+void drop_effects(std::vector<Step>& steps) {
+    const auto is_unfounded = [](const Statement& statement) {
+        return statement.topic == Topic::fate || tells_event(statement, TraceKind::applied) ||
+               (tells_event(statement, TraceKind::result) &&
+                ResultWord{statement.subject().record.label} == ResultWord::timeout);
     };
+    // A step of the scenario goes with its effect.
     for (Step& step : steps)
-        if (std::erase_if(step.claims, is_unfounded) > 0 && !step.claims.empty() &&
-            std::holds_alternative<ScenarioStepClaim>(step.claims.front()))
-            step.claims.clear();
-    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+        if (std::erase_if(step.statements, is_unfounded) > 0 && !step.statements.empty() &&
+            step.topic() == Topic::step)
+            step.statements.clear();
+    std::erase_if(steps, [](const Step& step) { return step.statements.empty(); });
 }
 
-// The trace knows only what a store with real files has called durable, and not what its disk held.
-void drop_claims_about_disks(std::vector<Step>& steps, const sim::Trace& trace) {
-    if (std::none_of(trace.records.begin(), trace.records.end(), of_kind(sim::Kind::file_call)))
-        return;
-    for (Step& step : steps)
-        std::erase_if(step.claims,
-                      [](const Claim& claim) { return std::holds_alternative<DiskClaim>(claim); });
+// Returns true if the trace confirms the statement. Otherwise, the explanation lists it as refuted.
+bool confirm(const Statement& statement, const sim::Trace& trace, Explanation& explanation) {
+    if (is_confirmed(statement, trace)) return true;
+    explanation.refuted.push_back("the trace does not confirm this: " + statement.text);
+    return false;
 }
 
 Explanation confirmed_steps(std::vector<Step> steps, const sim::Trace& trace, sim::Seq grave) {
-    drop_claims_about_disks(steps, trace);
-    if (traits_in(trace).has_own_state) drop_claims_about_effects(steps);
-    ClaimChecker check(trace);
+    // The trace knows only what a store with real files has called durable, and not what its disk
+    // held.
+    if (std::any_of(trace.records.begin(), trace.records.end(), of_kind(sim::Kind::file_call)))
+        drop_statements(steps, [](const Statement& told) { return told.topic == Topic::disk; });
+    if (traits_in(trace).has_own_state) drop_effects(steps);
     Explanation explanation;
-    std::vector<Step> confirmed;
-    for (const Step& step : steps) {
-        if (std::optional<std::string> wrong = check.problem(step)) {
-            explanation.refuted.push_back(std::move(*wrong));
-            continue;
-        }
-        confirmed.push_back(step);
-        explanation.sentences.push_back(sentence_of(step));
-    }
-    find_cause(confirmed, grave, trace, explanation);
-    for (std::size_t i = 0; i < confirmed.size(); ++i)
-        explanation.sentences[i].abridged = abridged_words_of(confirmed[i], explanation, trace);
+    std::erase_if(steps, [&](const Step& step) {
+        return has_statement(
+            step, [&](const Statement& told) { return !confirm(told, trace, explanation); });
+    });
+    find_cause(steps, grave, trace, explanation);
+    for (const Step& step : steps)
+        explanation.sentences.emplace_back(sentence_of(step)).abridged =
+            abridged_words_of(step, explanation, trace);
     return explanation;
 }
 
@@ -219,18 +216,13 @@ decisions::WrongDecision unreported_decision(const decisions::TraceQueries& run,
 // The decision says what matters about the servers' states and messages. Of the loop at the end,
 // only what its two servers keep sending remains.
 void drop_circumstances(std::vector<Step>& steps, const sim::Record& decision) {
-    for (Step& step : steps) {
-        std::erase_if(step.claims, [&](const Claim& claim) {
-            if (const auto* wait = std::get_if<WaitClaim>(&claim))
-                return wait->requests.empty() ||
-                       (wait->node != decision.node && wait->node != decision.peer);
-            if (const auto* message = std::get_if<MessageClaim>(&claim))
-                return message->use == MessageClaim::Use::sent || message->sent.seq == decision.msg;
-            return std::holds_alternative<BeliefClaim>(claim) ||
-                   std::holds_alternative<RepliesClaim>(claim);
-        });
-    }
-    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+    drop_statements(steps, [&](const Statement& statement) {
+        const NodeId server = statement.subject().record.node;
+        if (statement.topic == Topic::wait)
+            return server != decision.node && server != decision.peer;
+        if (statement.topic == Topic::message) return statement.events().at(1) == decision.msg;
+        return statement.topic == Topic::circumstance || statement.topic == Topic::silence;
+    });
 }
 
 void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
@@ -241,11 +233,10 @@ void insert_in_order(const Sentence& added, std::vector<Sentence>& all) {
 }
 
 bool names_line(const Statement& statement) {
-    return std::any_of(
-        statement.cited_facts.begin(), statement.cited_facts.end(), [](const CitedFact& fact) {
-            const auto* cited = std::get_if<CitedEvent>(&fact);
-            return cited != nullptr && has_kind(cited->event.record, TraceKind::step);
-        });
+    return std::any_of(statement.facts.begin(), statement.facts.end(), [](const CitedFact& fact) {
+        const auto* cited = std::get_if<CitedEvent>(&fact);
+        return cited != nullptr && has_kind(cited->record, TraceKind::step);
+    });
 }
 
 void insert_decision(const Statement& decision, Explanation& explanation) {
@@ -255,11 +246,10 @@ void insert_decision(const Statement& decision, Explanation& explanation) {
     explanation.is_decision = !decision.rule.empty();
     explanation.rule = decision.rule;
     explanation.check.clear();
-    const std::string words = words_of(decision);
-    explanation.decision = explanation.is_decision ? words : "";
-    explanation.gist = words_of(Statement{decision.seq, decision.gist, decision.cited_facts});
-    Sentence sentence{words, events_in(decision)};
-    sentence.abridged = words_of(Statement{decision.seq, decision.form, decision.cited_facts});
+    explanation.decision = explanation.is_decision ? decision.words() : "";
+    explanation.gist = decision.gist;
+    Sentence sentence{decision.words(), decision.events()};
+    sentence.abridged = decision.text;
     insert_in_order(sentence, explanation.sentences);
 }
 
@@ -268,9 +258,9 @@ void add_unusual_input(const decisions::TraceQueries& run, Explanation& explanat
     if (explanation.evidence.empty()) return;
     const std::optional<Statement> input = unusual_input(run, explanation.cause);
     if (!input || !is_confirmed(*input, run.trace())) return;
-    explanation.unusual = words_of(*input);
+    explanation.unusual = input->text;
     explanation.names_line = explanation.names_line || names_line(*input);
-    for (const sim::Seq seq : events_in(*input))
+    for (const sim::Seq seq : input->events())
         if (!has_kind(run[seq], TraceKind::step)) add_new(explanation.evidence, {seq});
     std::sort(explanation.evidence.begin(), explanation.evidence.end());
 }
@@ -282,12 +272,9 @@ Explanation around_failed_store(TraceIndex& index, const sim::Trace& trace) {
     const raft::Findings no_findings;
     const linearizability::Verdict no_verdict;
     std::vector<Step> steps = ExplanationBuilder(index, {no_findings, no_verdict}).build();
-    for (Step& step : steps)
-        std::erase_if(step.claims, [](const Claim& claim) {
-            const auto* event = std::get_if<EventClaim>(&claim);
-            return std::holds_alternative<MessageClaim>(claim) ||
-                   (event != nullptr && has_kind(event->record, TraceKind::truncated));
-        });
+    drop_statements(steps, [](const Statement& statement) {
+        return statement.topic == Topic::message || tells_event(statement, TraceKind::truncated);
+    });
     drop_circumstances(steps, {});
     return confirmed_steps(steps, trace, 0);
 }
@@ -356,7 +343,7 @@ void mark_described_event(Explanation& explanation, const TraceIndex& index) {
     const sim::Seq described = check ? event_behind(*check, explanation.cause, index) : 0;
     if (described == 0 || described == explanation.cause) return;
     explanation.detected_at = std::exchange(explanation.cause, described);
-    const std::string words = words_of(Claim{index.claim_about(described)});
+    const std::string words = index.happened(described).text;
     if (check == raft::Check::latest_configuration && !index.is(described, TraceKind::configured))
         explanation.gist.insert(0, fmt::format("After {}, ", words.substr(0, words.size() - 1)));
     const auto tells_it = [&](const Sentence& told) { return told.events[0] == described; };
@@ -381,11 +368,9 @@ Explanation story_of(const sim::Trace& trace, const DetectedViolations& detected
     if (explanation.is_decision)
         if (const Statement input = run.trigger_sentence(explanation.cause);
             is_confirmed(input, trace))
-            explanation.decision.insert(0, words_of(input));
+            explanation.decision.insert(0, input.text);
     const decisions::WrongDecision decision = unreported_decision(run, explanation);
-    if (decision && !is_confirmed(*decision, trace)) {
-        explanation.refuted.push_back("the trace does not confirm this: " + words_of(*decision));
-    } else if (decision) {
+    if (decision && confirm(*decision, trace, explanation)) {
         if (explanation.gist.empty()) {
             drop_circumstances(steps, index.event(decision->seq));
             explanation = confirmed_steps(steps, trace, 0);

@@ -6,8 +6,6 @@
 #include <vector>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/claims/claim.hpp"
-#include "scenarios/explain/claims/words.hpp"
 
 namespace whitewater::kv {
 
@@ -26,8 +24,8 @@ struct Sentence {
 
 struct Explanation {
     std::vector<Sentence> sentences;  // in the order of time
-    // Claims that the trace refutes. Their steps are left out. Each is a bug in ExplanationBuilder,
-    // or the trace is damaged.
+    // Statements that the trace refutes. Their steps are left out. Each is a bug in the code that
+    // made it, or the trace is damaged.
     std::vector<std::string> refuted;
     // The first wrong decision or, if no check saw one, the event that shows the failure best. A
     // debugger stops here, and the page opens here. 0: there are no sentences.
@@ -73,7 +71,7 @@ inline const char* mark_of(const Explanation& explanation) {
 
 // Explains a failure, from the steps of its scenario over the first wrong decision to the harm.
 // For a run without violations, it explains what became of the operations whose clients never
-// learned the outcome. Every claim has been checked against the trace.
+// learned the outcome. Every statement has been checked against the trace.
 // REQUIRES: judge_offline(trace) succeeds, and `detected` is what the checkers found in this trace.
 Explanation explain(const sim::Trace& trace, const DetectedViolations& detected);
 

@@ -2,19 +2,15 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
 
 namespace whitewater::kv {
 
-// Returns the first sentence of the text, with its period.
-std::string first_sentence_of(std::string_view text);
-
 // Fills in the explanation's `gist`, `check`, and `rule` from the step of its cause. They stay
 // empty if the step has neither a wrong decision nor a violation.
-void sum_up(const Step& step, const sim::Trace& trace, Explanation& explanation);
+void sum_up(const Step& step, Explanation& explanation);
 
 // Returns the step's words without those that the loss, the gist, or the scenario says already.
 std::string abridged_words_of(Step step, const Explanation& explanation, const sim::Trace& trace);

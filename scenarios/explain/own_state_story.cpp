@@ -135,7 +135,7 @@ class OwnStateStory {
         if (has_kind(event, TraceKind::result) && ResultWord{event.label} == ResultWord::timeout)
             return fmt::format("{} never learned the outcome of {}.", node,
                                quoted_request(trace_.request(event.op)));
-        const std::string plain = words_of(Claim{trace_.claim_about(event.seq)});
+        const std::string plain = trace_.happened(event.seq).text;
         if (has_kind(event, TraceKind::result) && !is_success(event) && text == never_happened)
             return plain + " The servers promised that it never happened.";
         return event.kind == Kind::crash ? plain + activity_at(event) + losses_of(event) : plain;
@@ -222,11 +222,8 @@ Sentence failure_sentence(const TraceIndex& trace, const raft::Violation& violat
 // Returns the sentence about answers that can't be linearized. It cites the results and the calls
 // of the first few conflicting operations.
 Sentence failure_sentence(const TraceIndex& trace, const linearizability::Violation& violation) {
-    Sentence failure{words_of(Claim{ContradictionClaim{0, violation.core, {}, violation.sentence}}),
-                     {},
-                     {},
-                     {},
-                     std::string(name_of(raft::Check::linearizability))};
+    const Statement contradiction = contradiction_at(trace, trace.last(), violation);
+    Sentence failure{contradiction.text, {}, {}, {}, contradiction.check};
     constexpr std::size_t most_events = 10;
     for (const OperationId op : violation.core)
         if (const Call* call = trace.call(op);
@@ -267,7 +264,7 @@ Explanation own_state_story(const TraceIndex& trace, const DetectedViolations& d
     if (detected.contradiction() != nullptr)
         failures.push_back(failure_sentence(trace, *detected.contradiction()));
     if (const Seq end = trace.event_of_verdict(); failures.empty() && trace.finding() && end != 0)
-        failures.push_back({words_of(Claim{VerdictClaim{end, trace.verdict()}}), {end}});
+        failures.push_back({verdict_of(trace).text, {end}});
     if (failures.empty()) return {};
     // A report states the failure above its story, so the abridged story doesn't repeat it.
     for (Sentence& failure : failures) failure.abridged = "";

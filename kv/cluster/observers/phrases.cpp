@@ -17,6 +17,11 @@ std::string shortened(std::string_view text) {
     return fmt::format("{}...{}", utf8_prefix(text, longest / 2), utf8_suffix(text, longest / 3));
 }
 
+std::string first_sentence_of(std::string_view text) {
+    text = text.substr(0, std::min(text.find(". "), text.find('\n')));
+    return std::string(text) + (text.ends_with('.') ? "" : ".");
+}
+
 std::string quoted_request(std::string_view request) {
     return is_final_label(request) ? shortened(request) : '"' + shortened(request) + '"';
 }

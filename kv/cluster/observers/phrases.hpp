@@ -1,4 +1,4 @@
-// Phrases that the sentences of several claims share.
+// Phrases that the sentences of several statements share.
 #pragma once
 
 #include <cstdint>
@@ -17,6 +17,9 @@ namespace whitewater::kv {
 
 // Returns what a client wrote, without its middle if it is long. Doesn't cut UTF-8 characters.
 std::string shortened(std::string_view text);
+
+// Returns the first sentence of the text, with its period.
+std::string first_sentence_of(std::string_view text);
 
 // Returns a request in quotes, such as "put x 1", but Whitewater's final write without them.
 std::string quoted_request(std::string_view request);

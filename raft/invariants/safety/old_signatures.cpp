@@ -245,7 +245,7 @@ constexpr Row paths[] = {
     {"raft/invariants/audit/audited_server.cpp", "raft/audit/audited_server.cpp"},
     {"raft/server/server.cpp", "raft/server.cpp"},
     {"scenarios/adapters/transport/pipes.cpp", "scenarios/programs/transport/pipes.cpp"},
-    {"scenarios/explain/claims/statement.cpp", "kv/explanation/claims/statement.cpp"},
+    {"scenarios/explain/statements/statement.cpp", "kv/explanation/claims/statement.cpp"},
     {"scenarios/explain/events/event_formatter.cpp", "scenarios/failure/event_formatter.cpp"},
     {"scenarios/harm/futures.cpp", "scenarios/failure/harm/futures.cpp"},
     {"scenarios/language/parse/fault.cpp", "scenarios/language/parse/machine_fault.cpp"},

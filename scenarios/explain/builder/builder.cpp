@@ -1,9 +1,12 @@
 // The outline of an explanation: the violations, the effect on clients, and the context.
 #include "scenarios/explain/builder/builder.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "sim/trace/fault_events.hpp"
 
@@ -43,7 +46,7 @@ std::vector<Step> ExplanationBuilder::build() {
 // Adds a step that only says that the event happened. Adds nothing for 0, which stands for no
 // event.
 void ExplanationBuilder::add_event(Step::Importance importance, Seq seq) {
-    if (seq != 0) steps_.add(importance, {event_claim(seq)});
+    if (seq != 0) steps_.add(importance, {trace_.happened(seq)});
 }
 
 void ExplanationBuilder::add_client_view() {
@@ -52,37 +55,45 @@ void ExplanationBuilder::add_client_view() {
     steps_.add(essential, {unnoticed()});
 }
 
-// Finds the acknowledged writes that no server had in its log when the run ended.
-UnnoticedClaim ExplanationBuilder::unnoticed() {
+// Says that all answers were linearizable, and names the acknowledged writes that no server had in
+// its log when the run ended.
+Statement ExplanationBuilder::unnoticed() {
     const Seq last = trace_.last();
-    UnnoticedClaim claim;
-    claim.seq = last;
-    claim.is_certain = !ends_with_unread_bytes();
-    claim.after = trace_.event(last).time - detected_.findings.verdict()->at;
-    const auto is_held = [&](EntryId entry) {
+    const auto is_held = [&](Seq event) {
         for (const NodeId server : trace_.servers())
-            if (trace_.has_entry(server, entry, last)) return true;
+            if (trace_.has_entry(server, entry_of(trace_.event(event)), last)) return true;
         return false;
     };
+    std::set<Seq> lost;  // the acknowledgments
     for (const Call& call : trace_.calls()) {
-        const auto kind = static_cast<OperationKind>(trace_.event(call.invoke).label);
-        if (call.result == 0 || kind == OperationKind::get) continue;
         const Record& result = trace_.event(call.result);
-        const bool is_acked =
-            static_cast<ResultWord>(result.label) == ResultWord::ok && result.term != 0;
-        const bool is_kept =
-            !is_acked || is_held(entry_of(result)) ||
-            std::any_of(call.proposals.begin(), call.proposals.end(),
-                        [&](Seq proposed) { return is_held(entry_of(trace_.event(proposed))); });
-        if (is_kept) continue;
-        ++claim.lost_writes;
-        if (result.seq < claim.acknowledged) continue;
-        claim.acknowledged = result.seq;
-        claim.client = result.node;
-        claim.server = result.peer;
-        claim.request = trace_.request(call.op);
+        const bool is_acknowledged_write =
+            OperationKind{trace_.event(call.invoke).label} != OperationKind::get &&
+            ResultWord{result.label} == ResultWord::ok && result.term != 0;
+        if (is_acknowledged_write && !is_held(call.result) &&
+            std::none_of(call.proposals.begin(), call.proposals.end(), is_held))
+            lost.insert(call.result);
     }
-    return claim;
+    const Duration span = trace_.event(last).time - detected_.findings.verdict()->at;
+    const std::string after =
+        span == Duration{} ? "" : ", " + span_text(span) + " after the violation";
+    if (lost.empty())
+        return trace_.about(last, Topic::verdict)
+            .say(fmt::format("No client received a wrong answer before the run ended{}.", after));
+
+    const Record& latest = trace_.event(*lost.rbegin());
+    Statement statement = trace_.about(last, Topic::detail);
+    statement.say("All answers were still linearizable when the run ended" + after)
+        .add(". But {0.peer} had acknowledged {0.operation}, and no ",
+             {trace_.cite(latest.seq, does(nobody, TraceKind::result).labeled(ResultWord::ok))})
+        .say(ends_with_unread_bytes() ? "running server" : "server")
+        .say(" had that write at the end.");
+    for (const NodeId server : trace_.servers())
+        statement.cite(EntryCopy{server, entry_of(latest), last, Presence::absent});
+    if (const std::size_t others = lost.size() - 1; others != 0)
+        statement.say(fmt::format(" The same is true of {} {} that had been acknowledged earlier.",
+                                  others, plural("write", others)));
+    return statement;
 }
 
 // Fills up a short explanation with what led to its first step: elections, crashes, truncations,
@@ -91,8 +102,8 @@ void ExplanationBuilder::add_context() {
     Seq first = trace_.last();
     std::set<Seq> explained;
     for (const Step& step : steps_.all()) {
-        first = std::min(first, seq_of(step));
-        explained.insert(seq_of(step));
+        first = std::min(first, step.seq());
+        explained.insert(step.seq());
     }
     std::set<std::uint64_t> ended;  // faults, by their ordinals
     const auto add_if_notable = [&](Seq seq) {

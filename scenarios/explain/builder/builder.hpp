@@ -1,6 +1,7 @@
 // Finds out how a violation came about, and collects the steps of its explanation.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <optional>
 #include <utility>
@@ -9,41 +10,20 @@
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/explain/builder/steps.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
-#include "scenarios/explain/claims/claim.hpp"
 
 namespace whitewater::kv {
 
-// Returns the event that the step is about.
-sim::Seq seq_of(const Step& step);
-
-// Returns the steps without the claims that an earlier claim about the same event has made. All
-// steps about the event of a violation become one.
-std::vector<Step> without_repetition(std::vector<Step> steps);
-
-class Steps {
-  public:
-    bool is_empty() const { return steps_.empty(); }
-    const std::vector<Step>& all() const { return steps_; }
-
-    // Adds a step. If there is a step that starts with the same kind of claim about the same event,
-    // adds to it what it doesn't say yet. REQUIRES: `claims` is not empty.
-    void add(Step::Importance importance, std::vector<Claim> claims);
-
-    // Keeps steps from being merged if one of these events, in increasing order, is between them.
-    void separate_at(std::vector<sim::Seq> events) { borders_ = std::move(events); }
-
-    // Returns the steps in the order of time. Steps that belong together are merged: crashes at one
-    // instant, restarts at one instant, or an event and what it meant for an operation.
-    std::vector<Step> in_order() const;
-    // Returns at most `max` of the steps of in_order(). Drops the least important ones first, and
-    // of those the latest first.
-    std::vector<Step> most_important(std::size_t max) const;
-
-  private:
-    std::vector<Step> steps_;
-    std::vector<sim::Seq> borders_;
-};
+using raft::EntryId;
+using raft::Index;
+using raft::MessageKind;
+using raft::Term;
+using sim::Kind;
+using sim::Record;
+using sim::Seq;
+using Topic = Statement::Topic;
+using Presence = EntryCopy::Presence;
 
 // The violations that the checkers found in a run.
 struct DetectedViolations {
@@ -56,7 +36,7 @@ struct DetectedViolations {
     }
 };
 
-// Builds one explanation. ClaimChecker then checks its claims.
+// Builds one explanation. is_confirmed() then checks its statements.
 class ExplanationBuilder {
   public:
     // All arguments must outlive the builder.
@@ -72,115 +52,92 @@ class ExplanationBuilder {
     using enum Step::Importance;
 
     // builder.cpp: the effect on clients, and the context
-    void add_event(Step::Importance importance, sim::Seq seq);
+    void add_event(Step::Importance importance, Seq seq);
     void add_client_view();
-    UnnoticedClaim unnoticed();
+    Statement unnoticed();
     void add_context();
-    bool is_notable(sim::Seq seq) const;
+    bool is_notable(Seq seq) const;
 
     // violations.cpp: violations that the safety checkers found, and the evidence for them
-    static bool is_about(const raft::Violation& found, raft::EntryId entry);
+    static bool is_about(const raft::Violation& found, EntryId entry);
     void add_violations();
     void add_later_violations(const raft::Violation& first);
-    void add_violation(const raft::Violation& found, ViolationClaim::Place place);
+    void add_violation(const raft::Violation& found);
     void add_evidence(const raft::Violation& found);
-    void add_unsafe_commit(sim::Seq committed);
-    sim::Seq add_last(TraceKind kind, NodeId server, sim::Seq event);
-    void add_lease(NodeId server, sim::Seq event);
+    void add_unsafe_commit(Seq committed);
+    Seq add_last(TraceKind kind, NodeId server, Seq event);
+    void add_lease(NodeId server, Seq event);
     void add_later_lease_holder(const raft::Violation& found);
-    void add_configurations(sim::Seq event);
-    void add_commit_before(sim::Seq regress);
+    void add_configurations(Seq event);
+    void add_commit_before(Seq regress);
     void add_differing_effects(const raft::Violation& found);
 
     // violations.cpp: why a scenario failed although no check found a violation
     void add_scenario_failure();
-    std::optional<UnfinishedLoadClaim> unfinished_load() const;
-    std::optional<UnfinishedLoadClaim> unfinished_load(sim::Seq load, sim::Seq await) const;
 
     // elections.cpp: elections, votes, and restarts that forgot votes
-    void add_election(sim::Seq election, Step::Importance importance);
-    void add_miscounted_vote(const Miscount& miscount);
-    void add_premature_change(sim::Seq election);
-    void add_rival_election(sim::Seq election);
-    void add_votes_in_term(NodeId voter, raft::Term term);
-    void add_forgotten_vote(sim::Seq vote, sim::Seq before);
-    void add_restarts(NodeId server, sim::Seq after, sim::Seq before);
-    std::vector<Claim> restart_claims(sim::Seq recovered) const;
-    std::optional<TornRecordClaim> torn_record(sim::Seq recovered) const;
-    void add_votes(sim::Seq election);
-    sim::Seq first_violation() const;
+    void add_election(Seq election, Step::Importance importance);
+    void add_miscounted_vote(const Record& counted);
+    void add_premature_change(Seq election);
+    void add_rival_election(Seq election);
+    void add_votes_in_term(NodeId voter, Term term);
+    void add_forgotten_vote(Seq vote, Seq before);
+    void add_restarts(NodeId server, Seq after, Seq before);
+    void add_votes(Seq election);
+    Seq first_violation() const;
 
     // losses.cpp: where an entry was stored, and how its copies were lost
     void find_missing_write();
     void add_missing_write();
-    void add_lost_entry(sim::Seq seen);
-    void add_entry_history(raft::EntryId entry, sim::Seq relied_on);
+    void add_lost_entry(Seq seen);
+    void add_entry_history(EntryId entry, Seq relied_on);
     bool ends_with_unread_bytes() const;
-    void add_lost_copies(raft::EntryId entry, sim::Seq after);
+    void add_lost_copies(EntryId entry, Seq after);
     void add_conflicting_entries(const raft::Violation& found);
-    void add_truncation(sim::Seq truncation);
-    void add_unsynced_ack(NodeId server, raft::EntryId entry, sim::Seq crash);
-    sim::Seq proposed_at(raft::EntryId entry) const;
-    sim::Seq lost_at(NodeId server, raft::EntryId entry, sim::Seq after);
-    std::vector<std::pair<sim::Seq, raft::EntryId>> commits_before(sim::Seq seen);
+    void add_truncation(Seq truncation);
+    void add_unsynced_ack(NodeId server, EntryId entry, Seq crash);
+    Seq proposed_at(EntryId entry) const;
+    Seq lost_at(NodeId server, EntryId entry, Seq after);
+    std::vector<std::pair<Seq, EntryId>> commits_before(Seq seen);
 
     // operations.cpp: operations that were executed more than once
     std::vector<const Call*> related_calls(const linearizability::Violation& violation) const;
     void add_repeated_executions(const linearizability::Violation& violation);
-    std::optional<RepeatedExecutionClaim> repeated_execution(const Call& call,
-                                                             sim::Seq before) const;
-    void set_write_between(RepeatedExecutionClaim& claim,
-                           const std::vector<const Call*>& calls) const;
-    void add_all_executions(sim::Seq again);
-    void add_retry(const Call& call, sim::Seq first, sim::Seq again);
-    sim::Seq request_of(sim::Seq proposed) const;
-    void add_first_execution(sim::Seq applied);
+    void add_all_executions(Seq again);
+    void add_retry(const Call& call, Seq first, Seq again);
+    Seq request_of(Seq proposed) const;
+    void add_first_execution(Seq applied);
 
     // operations.cpp: answers that cannot be linearized
     void add_contradiction(const linearizability::Violation& violation);
     void add_real_time_order(const linearizability::Violation& violation,
-                             std::vector<Claim>& claims);
+                             std::vector<Statement>& statements);
     void add_operation(const Call& call);
-    void add_read(sim::Seq served);
-    void add_active_partition(sim::Seq seq);
+    void add_read(Seq served);
+    void add_successor(Seq served, Seq rival, std::vector<Statement>& statements);
+    void add_active_partition(Seq seq);
 
     // operations.cpp: what became of operations
     void add_unknown_outcomes();
     void add_expiry(const Call& call);
-    void add_stranded_write(const FateClaim& fate);
+    void add_stranded_write(Seq proposal, Seq end);
     bool is_related(const Call& call) const;
     bool is_vacuous() const;
-    FateClaim fate_of(const Call& call);
-    sim::Seq last_copy_lost_at(const Call& call);
-
-    // circumstances.cpp: the state of servers and disks at an event
-    EventClaim event_claim(sim::Seq seq) const { return trace_.claim_about(seq); }
-    BeliefClaim belief(NodeId server, sim::Seq seq);
-    CopiesClaim copies(raft::EntryId entry, sim::Seq seq);
-    std::optional<OldTermCommitClaim> old_term_commit(raft::EntryId entry, sim::Seq committed);
-    DiskClaim disk_state(NodeId server, sim::Seq seq) const;
-    bool is_written(NodeId server, raft::EntryId entry, sim::Seq seq) const;
+    Statement fate_of(const Call& call);
+    Seq last_copy_lost_at(const Call& call);
 
     TraceIndex& trace_;
     DetectedViolations detected_;
     Steps steps_;
     // The acknowledged write that the wrong answer should have shown, but that was not in the log
     // of the server that answered.
-    raft::EntryId missing_write_;
-    sim::Seq missing_write_acked_ = 0;  // the client gets the acknowledgment; 0: no such write
+    EntryId missing_write_;
+    Seq missing_write_acked_ = 0;  // the client gets the acknowledgment; 0: no such write
     // The scenario failed only because its load was still running, so there is nothing else to say.
     bool is_explained_by_load_ = false;
 };
 
 // Declares the functions that the sources of the explanation builder share.
-
-using raft::EntryId;
-using raft::Index;
-using raft::MessageKind;
-using raft::Term;
-using sim::Kind;
-using sim::Record;
-using sim::Seq;
 
 // Returns a condition for TraceIndex::next() and previous(): the event has one of these kinds.
 template <class... Kinds>
@@ -194,46 +151,83 @@ inline bool is_success(const Record& result) {
     return word == ResultWord::ok || word == ResultWord::value || word == ResultWord::none;
 }
 
+// Returns `words[number]`, or "" if a damaged trace has a number out of range.
+template <std::size_t size>
+const char* word_at(const std::array<const char*, size>& words, std::uint64_t number) {
+    return number < size ? words[static_cast<std::size_t>(number)] : "";
+}
+
 // Returns the first violation that isn't merely advice (a harmless deviation); null if there is
 // none.
 const raft::Violation* first_serious_violation(const raft::Findings& findings);
 
-// circumstances.cpp: what a server knew when it acted
+// violations.cpp: what went wrong
+
+Statement contradiction_at(const TraceIndex& trace, Seq answer,
+                           const linearizability::Violation& violation);
+Statement verdict_of(const TraceIndex& trace);
+
+// circumstances.cpp: what a server knew and held when it acted
 
 // Returns the last step of the scenario up to the event; 0 if there is none.
 Seq step_before(const TraceIndex& trace, Seq seq);
 // Returns the end of the server's log after the event.
 EntryId last_entry(TraceIndex& trace, NodeId server, Seq seq);
+// Returns the end of the last snapshot that the server took or loaded since it started.
+Index snapshot_index_at(const TraceIndex& trace, NodeId server, Seq seq);
+// Returns true if entries, a heartbeat, or a snapshot arrive with the event.
+bool is_from_leader(const Record& event);
 
-// Returns claims (checkable facts) about the input to which a server responded with the event
-// `action`, and about its state. Returns none if the event is not the action of a running server.
-std::vector<Claim> circumstances_of(TraceIndex& trace, Seq action);
+// Tells the input to which a server responded with the event `action` and, for a leader, the
+// replies that it had. Returns nothing if the event is not the action of a running server.
+std::vector<Statement> circumstances_of(TraceIndex& trace, Seq action);
 
-// Returns claims (checkable facts) about the message from another server that caused the action;
-// none if there was no such message.
-std::vector<Claim> trigger_of(TraceIndex& trace, Seq action);
+// These tell how far each server had acknowledged a leader's log before its event `seq`, or when
+// each had last confirmed it. They return nullopt if the server is no leader, has no peers, or if
+// its Raft doesn't say which replies succeed.
+std::optional<Statement> acknowledgments_at(TraceIndex& trace, Seq seq);
+std::optional<Statement> confirmations_at(TraceIndex& trace, Seq seq);
 
-// Returns the state of the server of `action` after the event `moment`.
-KnowledgeClaim knowledge_of(TraceIndex& trace, Seq action, Seq moment);
+// Returns the term in which the event's server was elected, if it has just learned of a later one
+// and is about to step down; otherwise 0.
+Term term_it_led(TraceIndex& trace, Seq seq);
+// Tells the role that the event's server believed it had.
+Statement belief_at(TraceIndex& trace, Seq seq);
+// Tells which servers held the entry after the event: synced, written, or in memory.
+Statement copies_of(TraceIndex& trace, EntryId entry, Seq seq);
+// Blames a leader that reads, or changes the members, before it has committed an entry of its term.
+std::optional<Statement> no_commit_in_term(TraceIndex& trace, Seq seq);
+// Blames a leader that commits an entry of an earlier term, which a running server could overwrite.
+std::optional<Statement> old_term_commit(TraceIndex& trace, EntryId entry, Seq committed);
 
-// Returns the contents of the message that the event `sent` sends, as a checkable fact about the
-// event `seq`.
-MessageClaim message_of(const TraceIndex& trace, Seq sent, Seq seq, MessageClaim::Use use);
+// messages.cpp: what messages said, and what became of them
 
-// Returns the successful AppendEntries replies that a leader had received before its event `seq`.
-// Returns nullopt if the server is no leader, has no peers, or if its Raft doesn't say which
-// replies succeed.
-std::optional<RepliesClaim> replies_to(TraceIndex& trace, Seq seq, RepliesClaim::Topic topic);
+// Tells the message from another server that caused the action; nothing if there was none.
+std::vector<Statement> trigger_of(const TraceIndex& trace, Seq action);
+// Tells, in a statement about the event `seq`, what a message said that was the last of its kind on
+// its link. `last` sends or delivers it.
+Statement last_message(const TraceIndex& trace, Seq last, Seq seq);
+// Tells what became of the messages on the links of the fault that the event begins, up to its end
+// or `horizon`. Returns nullopt if it met none, or if it doesn't act on messages.
+std::optional<Statement> traffic_of(const TraceIndex& trace, Seq fault, Seq horizon);
+// Returns ", because ..." for a Refusal, or an empty string.
+const char* reason_of_refusal(std::uint64_t refusal);
 
-// Returns the votes that other servers gave the leader of this election.
-std::vector<VoteClaim> votes_for(TraceIndex& trace, Seq election);
-// Sets the fields of `vote` that say when the voter had last heard from another leader.
-void add_last_contact(const TraceIndex& trace, VoteClaim& vote);
+// elections.cpp: who voted for whom
+
+// Tells who won the election, and with which votes.
+Statement election_at(const TraceIndex& trace, Seq election, Seq first_violation);
+// Tells each vote that another server gave the winner, with the ends of both logs.
+std::vector<Statement> votes_for(TraceIndex& trace, Seq election);
+
+// restarts.cpp: what a disk held, and what a server read back
+
+// Tells the term and vote that the server's disk held after its event `seq`.
+Statement disk_at(const TraceIndex& trace, Seq seq);
+// Tells the state with which a server restarted, and how that differs from what its disk had held.
+std::vector<Statement> restart_at(const TraceIndex& trace, Seq recovered);
 
 // story.cpp: the events that connect the steps of a scenario with its failure
-
-// Returns a checkable fact for an explanation: who won this election, and with which votes.
-ElectedClaim election_claim(const TraceIndex& trace, Seq election, Seq first_violation);
 
 // Adds to the explanation `steps` what the scenario's steps did up to the event `horizon`, and the
 // last elections, crashes, restarts, and changes of members. Adds no event that `steps` has.

@@ -1,7 +1,10 @@
 // Which servers held an entry, and how they lost it.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
@@ -22,6 +25,21 @@ bool leaves_unread_bytes(const TraceIndex& trace, Seq seq) {
         return each.kind == Kind::disk_lost && each.cause == seq && each.b != 0;
     });
     return survivor != 0 && trace.next(server, seq, of_kind(TraceKind::recovered)) == 0;
+}
+
+// Tells that the event removed the entry from its server's log. A crash removes what the server
+// doesn't read back when it restarts. If it never restarts, the entry may still be on its disk.
+std::vector<Statement> loss_at(const TraceIndex& trace, Seq seq, EntryId entry) {
+    const NodeId server = trace.event(seq).node;
+    const bool is_certain = !leaves_unread_bytes(trace, seq);
+    Statement loss = trace.about(seq, is_certain ? Topic::loss : Topic::detail);
+    loss.entries = {entry};
+    if (is_certain) loss.remarks = {{server, fmt::format("lost entry {}", entry.index.value)}};
+    loss.add(is_certain ? "As a result, {0.node} lost {0.entry}."
+                        : "{0.node} had not synced {0.entry}, and never restarted.",
+             {EntryCopy{server, entry, seq - 1, Presence::in_log},
+              EntryCopy{server, entry, seq, Presence::absent}});
+    return {trace.happened(seq), loss};
 }
 
 }  // namespace
@@ -101,7 +119,7 @@ void ExplanationBuilder::add_lost_entry(Seq seen) {
     });
     if (!is_named) return;
     add_event(context, proposed_at(lost));
-    steps_.add(essential, {event_claim(relied_on), copies(lost, relied_on)});
+    steps_.add(essential, {trace_.happened(relied_on), copies_of(trace_, lost, relied_on)});
 }
 
 // Returns the entries up to which leaders advanced their commit index before the event.
@@ -122,17 +140,27 @@ std::vector<std::pair<Seq, EntryId>> ExplanationBuilder::commits_before(Seq seen
 // were lost.
 void ExplanationBuilder::add_entry_history(EntryId entry, Seq relied_on) {
     add_event(detail, proposed_at(entry));
-    std::vector<Claim> claims{event_claim(relied_on), copies(entry, relied_on)};
-    if (const auto unsafe = old_term_commit(entry, relied_on)) claims.emplace_back(*unsafe);
-    steps_.add(essential, std::move(claims));
+    std::vector<Statement> statements{trace_.happened(relied_on),
+                                      copies_of(trace_, entry, relied_on)};
+    if (const auto unsafe = old_term_commit(trace_, entry, relied_on))
+        statements.push_back(*unsafe);
+    steps_.add(essential, std::move(statements));
     const Seq proposed = proposed_at(entry);
     add_lost_copies(entry, proposed == 0 ? relied_on : proposed);
-    RemainingCopiesClaim remains{trace_.last(), entry, {}};
+    const Seq last = trace_.last();
+    Statement remains = trace_.about(last, Topic::consequence);
+    remains.entries = {entry};
+    NodeSet holders;
     for (const NodeId server : trace_.servers()) {
         if (leaves_unread_bytes(trace_, lost_at(server, entry, proposed))) return;
-        if (trace_.has_entry(server, entry, trace_.last())) remains.holders.insert(server);
+        const bool has_it = trace_.has_entry(server, entry, last);
+        if (has_it) holders.insert(server);
+        remains.cite(EntryCopy{server, entry, last, has_it ? Presence::in_log : Presence::absent});
     }
-    if (remains.holders != trace_.servers()) steps_.add(detail, {remains});
+    remains.say(fmt::format("When the run ended, {} had {}.",
+                            holders.is_empty() ? "no server" : "only " + list_of(holders),
+                            name(entry)));
+    if (holders != trace_.servers()) steps_.add(detail, {remains});
 }
 
 // Returns the event with which a leader appended an operation as this entry; 0 if there is none.
@@ -152,7 +180,7 @@ void ExplanationBuilder::add_truncation(Seq truncation) {
     const EntryId entry{trace_.server(record.node, truncation - 1).term_at(first), first};
     if (entry.term == Term{}) return;
     add_event(detail, proposed_at(entry));
-    steps_.add(detail, {event_claim(truncation), LostEntryClaim{truncation, record.node, entry}});
+    steps_.add(detail, loss_at(trace_, truncation, entry));
 }
 
 namespace {
@@ -188,12 +216,11 @@ void ExplanationBuilder::add_lost_copies(EntryId entry, Seq after) {
     for (const NodeId server : trace_.servers()) {
         const Seq lost = lost_at(server, entry, after);
         if (lost == 0) continue;
-        steps_.add(detail, {event_claim(lost), LostEntryClaim{lost, server, entry,
-                                                              !leaves_unread_bytes(trace_, lost)}});
+        steps_.add(detail, loss_at(trace_, lost, entry));
         if (trace_.event(lost).kind != Kind::crash) continue;
         add_unsynced_ack(server, entry, lost);
         const Seq restart = trace_.next(server, lost, of_kind(TraceKind::recovered));
-        if (restart != 0) steps_.add(context, restart_claims(restart));
+        if (restart != 0) steps_.add(context, restart_at(trace_, restart));
         const bool was_durable = entry.index <= trace_.server(server, lost - 1).durable;
         if (was_durable) add_event(detail, last_destructive_fault(trace_, server, restart));
     }
@@ -208,10 +235,15 @@ void ExplanationBuilder::add_unsynced_ack(NodeId server, EntryId entry, Seq cras
         if (trace_.is(seq, TraceKind::recovered)) return;
         if (!trace_.is(seq, TraceKind::ack_sent) || each.a < entry.index.value) continue;
         if (!trace_.has_entry(server, entry, seq)) return;
-        const Index durable = trace_.server(server, seq).durable;
-        if (durable < entry.index)
-            steps_.add(detail, {UnsyncedAckClaim{seq, server, each.peer, Index{each.a}, durable}});
-        return;
+        const CitedState state = trace_.state(server, seq);
+        if (state.durable >= entry.index) return;
+        Statement early(seq, Topic::action);
+        early.add(
+            "{0.node} acknowledged the log up to entry {0.index} to {0.peer}, but its disk held "
+            "the log only up to entry {1.durable}.",
+            {trace_.cite(seq, does(server, TraceKind::ack_sent)), state});
+        early.gist = early.text;
+        return steps_.add(detail, {early});
     }
 }
 
@@ -250,7 +282,7 @@ void ExplanationBuilder::add_conflicting_entries(const raft::Violation& found) {
             if (trace_.event(election).term == entry.term.value) add_election(election, detail);
         add_event(detail, proposed_at(entry));
         if (const Seq executed = trace_.executed(entry); executed != 0)
-            steps_.add(essential, {event_claim(executed), copies(entry, executed)});
+            steps_.add(essential, {trace_.happened(executed), copies_of(trace_, entry, executed)});
     }
 }
 

@@ -1,6 +1,10 @@
 // Explains wrong answers, and the fates and retries of the operations behind them.
-#include <algorithm>
+#include <fmt/format.h>
 
+#include <algorithm>
+#include <set>
+
+#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
@@ -14,47 +18,176 @@ namespace {
 constexpr std::size_t max_operations = 5;
 constexpr std::size_t max_orderings = 3;
 
+CitedEvent cite_call(const TraceIndex& trace, const Call& call) {
+    return trace.cite(call.invoke, does(call.client, TraceKind::invoke).of_operation(call.op));
+}
+
+EventPattern executes(EntryId entry) {
+    return does(nobody, TraceKind::applied).labeled(Effect::executed).of_entry(entry);
+}
+
+// Tells that one operation had returned before another was called.
+Statement precedes(const TraceIndex& trace, const Call& earlier, const Call& later) {
+    const std::string request = trace.request(earlier.op);
+    const std::string first = earlier.client == later.client && !is_final_label(request)
+                                  ? "its " + quoted_request(request)
+                                  : operation_text(earlier.client, request);
+    const EventPattern returns = does(earlier.client, TraceKind::result).of_operation(earlier.op);
+    const Duration between = trace.event(later.invoke).time - trace.event(earlier.result).time;
+    return Statement(later.invoke)
+        .add("{0.node} called {0.request} ",
+             {cite_call(trace, later), trace.cite(earlier.result), some(returns, 0, later.invoke)})
+        .say(between == Duration{}
+                 ? fmt::format("at the instant when {} returned, but after it.", first)
+                 : fmt::format("{} after {} had returned.", span_text(between), first));
+}
+
+// Returns true if the read was served on the arrival of a follower's reply that is older than it.
+bool follows_older_reply(const TraceIndex& trace, const Record& served) {
+    const Record& reply = trace.event(served.cause);
+    return reply.kind == Kind::deliver && reply.time == served.time &&
+           MessageKind{reply.label} == MessageKind::append_entries_reply &&
+           reply.msg < trace.call(served.op)->invoke;
+}
+
+// Blames a leader if the servers that it heard from between a read's call and its answer are no
+// majority, even with itself. Then nobody has confirmed that it still led.
+std::optional<Statement> unconfirmed_read(const TraceIndex& trace, const Record& served) {
+    const Call& call = *trace.call(served.op);
+    NodeSet heard;
+    for (Seq seq = call.invoke; seq < served.seq; ++seq)
+        if (const Record& event = trace.event(seq);
+            event.kind == Kind::deliver && event.node == served.node)
+            heard.insert(event.peer);
+    heard = heard & trace.servers();
+    const raft::Configuration members = trace.members(served.seq);
+    if (members.is_met_by(heard | NodeSet::of(served.node))) return std::nullopt;
+
+    Statement alone =
+        trace.about(served.seq, Topic::detail, does(served.node, TraceKind::read_served));
+    alone.cite(cite_call(trace, call));
+    for (const NodeId server : trace.servers() - heard)
+        alone.cite(none({Kind::deliver, served.node, server}, call.invoke, served.seq));
+    const std::string whom =
+        heard.is_empty() ? "from no other server" : "only from " + list_of(heard);
+    const NodeSet learners = heard & members.learners();
+    alone.remarks = {{served.node, "outdated leader"}};
+    alone.gist = fmt::format(
+        "{} answered a read although no majority had confirmed that it still led: since the "
+        "client's call, it had heard {}{}.",
+        name_of(served.node), whom, learners.is_empty() ? "" : ", and a learner has no vote");
+    alone.say(
+        fmt::format("Between the client's call and this answer, {} heard {}, so no majority "
+                    "confirmed that it was still leader.",
+                    name_of(served.node), whom));
+    if (learners.is_empty()) return alone;
+    return alone.say(fmt::format(" Replies from {} don't count, because a learner has no vote.",
+                                 list_of(learners)));
+}
+
+// A retried operation may have several entries. The one that was executed first counts or, if there
+// is none, the first one that a leader appended. Returns its proposal; 0 if there is none.
+Seq decisive_proposal(const TraceIndex& trace, const Call& call) {
+    const auto rank = [&](Seq proposed) {
+        const Seq executed = trace.executed(entry_of(trace.event(proposed)));
+        return executed == 0 ? trace.last() + 1 : executed;
+    };
+    const auto best = std::min_element(call.proposals.begin(), call.proposals.end(),
+                                       [&](Seq one, Seq other) { return rank(one) < rank(other); });
+    return best == call.proposals.end() ? 0 : *best;
+}
+
+// Returns the events with which the first server executed each entry of the operation, in order.
+std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call) {
+    std::set<Seq> executions;
+    for (const Seq proposed : call.proposals)
+        executions.insert(trace.executed(entry_of(trace.event(proposed))));
+    executions.erase(0);
+    return {executions.begin(), executions.end()};
+}
+
+// Returns the last execution of a write among `calls` between two others, in time and in the log.
+Seq write_between(const TraceIndex& trace, const std::vector<const Call*>& calls,
+                  const Record& first, const Record& again) {
+    Seq last = 0;
+    for (const Call* call : calls) {
+        if (OperationKind{trace.event(call->invoke).label} == OperationKind::get) continue;
+        for (const Seq seq : executions_of(trace, *call))
+            if (const std::uint64_t index = trace.event(seq).a;
+                first.a < index && index < again.a && first.seq < seq && seq < again.seq)
+                last = std::max(last, seq);
+    }
+    return last;
+}
+
+// Blames the operation's last execution before the event `before`, unless it was the first one.
+// Also names the last write among `others` that took effect between the two.
+std::optional<Statement> repeated_execution(const TraceIndex& trace, const Call& call, Seq before,
+                                            const std::vector<const Call*>& others) {
+    std::vector<Seq> executions = executions_of(trace, call);
+    std::erase_if(executions, [&](Seq seq) { return seq >= before; });
+    if (executions.size() < 2) return std::nullopt;
+    const Record& again = trace.event(executions.back());
+    const Record& first = trace.event(executions[executions.size() - 2]);
+    if (first.a >= again.a) return std::nullopt;
+
+    Statement repeated(again.seq, Topic::consequence);
+    repeated.remarks = {{again.node, "applied it twice"}};
+    // Cites an execution, and returns its operation in words.
+    const auto execution = [&](const Record& event) {
+        const EntryId entry = entry_of(event);
+        const Call& executed = *trace.call(trace.operation_in(entry));
+        repeated.entries.push_back(entry);
+        repeated.cite(trace.cite(event.seq, executes(entry)))
+            .cite(some(does(nobody, TraceKind::proposed).of_entry(entry).of_operation(executed.op),
+                       0, event.seq));
+        return operation_text(executed.client, trace.request(executed.op));
+    };
+    const std::string operation = execution(again);
+    execution(first);
+    repeated.say(fmt::format(
+        "{} took effect again when {} executed it as {}. It had already taken effect as {}",
+        operation, name_of(again.node), name(entry_of(again)), name(entry_of(first))));
+    if (const Record& write = trace.event(write_between(trace, others, first, again));
+        write.seq != 0)
+        repeated.say(
+            fmt::format(", followed by {} as {}", execution(write), name(entry_of(write))));
+    return repeated.say(".").with_summary(
+        "{0.node} executed {0.request} again as {0.entry}, although it had taken effect as "
+        "{2.entry}.");
+}
+
 }  // namespace
 
 // Adds the contradicting operations, the servers that answered them, and the order that rules out a
 // linearization.
 void ExplanationBuilder::add_contradiction(const linearizability::Violation& violation) {
-    ContradictionClaim claim;
-    claim.sentence = violation.sentence;
     std::vector<const Call*> calls;
     for (const OperationId op : violation.core)
         if (const Call* call = trace_.call(op); call != nullptr && call->result != 0)
             calls.push_back(call);
     if (calls.empty() || calls.size() < violation.core.size()) return;
-    claim.seq = calls.front()->result;
+    const Seq wrong = calls.front()->result;
     std::sort(calls.begin(), calls.end(),
               [](const Call* a, const Call* b) { return a->invoke < b->invoke; });
+    std::set<Seq> answers;
     for (std::size_t i = 0; i < calls.size(); ++i) {
-        if (i < max_operations || calls[i]->result == claim.seq) add_operation(*calls[i]);
-        claim.core.push_back(calls[i]->op);
-        claim.answers.push_back(calls[i]->result);
+        if (i < max_operations || calls[i]->result == wrong) add_operation(*calls[i]);
+        answers.insert(calls[i]->result);
     }
-    std::sort(claim.answers.begin(), claim.answers.end());
     add_missing_write();
     add_repeated_executions(violation);
-    std::vector<Claim> claims{claim};
-    add_real_time_order(violation, claims);
-    steps_.add(essential, std::move(claims));
+    std::vector<Statement> statements{contradiction_at(trace_, wrong, violation)};
+    for (const Seq answer : answers)
+        statements.front().cite(trace_.cite(answer, does(nobody, TraceKind::result)));
+    add_real_time_order(violation, statements);
+    steps_.add(essential, std::move(statements));
 }
 
 // Adds which of the contradicting operations returned before others, or before related writes, were
 // called.
 void ExplanationBuilder::add_real_time_order(const linearizability::Violation& violation,
-                                             std::vector<Claim>& claims) {
-    const auto precedes = [&](const Call& from, const Call& to) {
-        return PrecedesClaim{to.invoke,
-                             from.result,
-                             from.client,
-                             to.client,
-                             trace_.request(from.op),
-                             trace_.request(to.op),
-                             trace_.event(to.invoke).time - trace_.event(from.result).time};
-    };
+                                             std::vector<Statement>& statements) {
     const auto is_in_core = [&](OperationId op) {
         return std::find(violation.core.begin(), violation.core.end(), op) != violation.core.end();
     };
@@ -65,7 +198,8 @@ void ExplanationBuilder::add_real_time_order(const linearizability::Violation& v
         const bool is_order = edge.reason == Edge::Reason::returned_before &&
                               is_in_core(from->op) && is_in_core(to->op) &&
                               violation.core.size() > 1;
-        if (is_order && claims.size() <= max_orderings) claims.emplace_back(precedes(*from, *to));
+        if (is_order && statements.size() <= max_orderings)
+            statements.push_back(precedes(trace_, *from, *to));
         if (edge.reason == Edge::Reason::was_read && !is_in_core(from->op))
             steps_.add(detail, {fate_of(*from)});
     }
@@ -78,7 +212,7 @@ void ExplanationBuilder::add_real_time_order(const linearizability::Violation& v
             if (answered->result > write->invoke) continue;
             if (last == nullptr || last->result < answered->result) last = answered;
         }
-        if (last != nullptr) claims.emplace_back(precedes(*last, *write));
+        if (last != nullptr) statements.push_back(precedes(trace_, *last, *write));
     }
 }
 
@@ -89,10 +223,10 @@ void ExplanationBuilder::add_operation(const Call& call) {
     if (has_no_entry && !call.reads.empty()) add_read(call.reads.back());
     add_event(essential, call.result);
     if (has_no_entry && call.proposals.empty()) return;
-    const FateClaim fate = fate_of(call);
+    const Statement fate = fate_of(call);
     // Nobody needs to read that an acknowledged operation had taken effect.
-    const bool is_surprising = fate.fate != FateClaim::Fate::took_effect ||
-                               fate.seq > call.result || !is_success(trace_.event(call.result));
+    const bool is_surprising = executions_of(trace_, call).empty() || fate.seq > call.result ||
+                               !is_success(trace_.event(call.result));
     steps_.add(is_surprising ? detail : context, {fate});
 }
 
@@ -100,44 +234,48 @@ void ExplanationBuilder::add_operation(const Call& call) {
 // outdated.
 void ExplanationBuilder::add_read(Seq served) {
     const Record& record = trace_.event(served);
-    const BeliefClaim believed = belief(record.node, served);
-    std::vector<Claim> claims{event_claim(served), believed};
-    const ServerView& view = trace_.server(record.node, served);
-    const bool leads = view.role == raft::Role::leader;
-    const EntryId committed{view.term_at(view.committed), view.committed};
-    const bool has_no_commit_in_term =
-        leads && committed.term != Term{} && committed.term < view.term && believed.led == Term{};
-    if (has_no_commit_in_term)
-        claims.emplace_back(NoCommitInTermClaim{served, record.node, view.term, committed});
-    const std::vector<Seq>& elections = trace_.elections();
+    std::vector<Statement> statements{trace_.happened(served), belief_at(trace_, served)};
+    const CitedState state = trace_.state(record.node, served);
+    const std::optional<Statement> early = no_commit_in_term(trace_, served);
+    if (early && term_it_led(trace_, served) == Term{}) statements.push_back(*early);
     // A leader may answer a read that began before its successor was elected. And a follower's
     // answer rests on its leader's read index, whatever its own term is.
-    const Seq invoke = trace_.call(record.op)->invoke;
+    const std::vector<Seq>& elections = trace_.elections();
     const auto rival = std::find_if(elections.rbegin(), elections.rend(), [&](Seq seq) {
-        const Record& elected = trace_.event(seq);
-        return seq < invoke && elected.node != record.node && elected.term > believed.term.value;
+        const Record& won = trace_.event(seq);
+        return seq < trace_.call(record.op)->invoke && won.node != record.node &&
+               won.term > state.term.value;
     });
-    if (rival != elections.rend() && (leads || believed.led != Term{})) {
-        const Record& elected = trace_.event(*rival);
-        claims.emplace_back(DeposedClaim{served, *rival, elected.node, Term{elected.term},
-                                         record.time - elected.time});
-        add_active_partition(served);
-        add_lease(record.node, served);
-        UnconfirmedLeaderClaim alone{served, invoke, record.node, {}};
-        for (Seq seq = alone.invoke; seq < served; ++seq) {
-            const Record& each = trace_.event(seq);
-            const bool is_heard = each.kind == Kind::deliver && each.node == record.node;
-            if (is_heard && trace_.servers().contains(each.peer)) alone.heard.insert(each.peer);
-        }
-        alone.learners = alone.heard & trace_.members(served).learners();
-        if (leads && !trace_.members(served).is_met_by(alone.heard | NodeSet::of(record.node)))
-            claims.emplace_back(alone);
-        else if (const auto replies = replies_to(trace_, served, RepliesClaim::Topic::time);
-                 replies && leads)
-            claims.emplace_back(*replies);
-        add_election(*rival, detail);
-    }
-    steps_.add(essential, std::move(claims));
+    if (rival != elections.rend() && state.role == raft::Role::leader)
+        add_successor(served, *rival, statements);
+    steps_.add(essential, std::move(statements));
+}
+
+// Tells that another server had won the election `rival` before a leader served a read, and why the
+// leader didn't notice.
+void ExplanationBuilder::add_successor(Seq served, Seq rival, std::vector<Statement>& statements) {
+    const Record& read = trace_.event(served);
+    const Record& won = trace_.event(rival);
+    Statement deposed = trace_.about(served, Topic::detail);
+    deposed.say(fmt::format("But {} earlier, ", span_text(read.time - won.time)))
+        .add("{0.node} had become leader of term {0.term}.",
+             {trace_.cite(rival, wins(won.node, Term{won.term}))});
+    // A read before the leader's first commit is the more telling mistake.
+    if (statements.back().gist.empty())
+        deposed.gist =
+            fmt::format("{} answered a read{}, although {} had become leader of term {} by then.",
+                        name_of(read.node),
+                        follows_older_reply(trace_, read)
+                            ? " on a reply that had been sent before the read began"
+                            : "",
+                        name_of(won.node), Term{won.term});
+    statements.push_back(deposed);
+    add_active_partition(served);
+    add_lease(read.node, served);
+    std::optional<Statement> support = unconfirmed_read(trace_, read);
+    if (!support) support = confirmations_at(trace_, served);
+    if (support) statements.push_back(*support);
+    add_election(rival, detail);
 }
 
 // Adds the partition that was active at the event, if any.
@@ -172,13 +310,13 @@ void ExplanationBuilder::add_unknown_outcomes() {
         // As expected, a refused request had no effect.
         if (word == ResultWord::refused && call.proposals.empty()) continue;
         if (failed && !is_related(call)) continue;
-        const FateClaim fate = fate_of(call);
+        const Statement fate = fate_of(call);
         add_event(detail, call.result);
         steps_.add(detail, {fate});
         add_expiry(call);
         ++added;
-        if (!failed && fate.fate != FateClaim::Fate::took_effect && fate.proposed != 0)
-            add_stranded_write(fate);
+        if (!failed && !call.proposals.empty() && executions_of(trace_, call).empty())
+            add_stranded_write(call.proposals.front(), fate.seq);
     }
 }
 
@@ -197,21 +335,21 @@ void ExplanationBuilder::add_expiry(const Call& call) {
 
 // Explains why no server executed an entry: a partition, the next leader, and when the old leader
 // stepped down.
-void ExplanationBuilder::add_stranded_write(const FateClaim& fate) {
-    add_event(detail, fate.proposed);
-    add_active_partition(fate.proposed);
-    const Record& proposed = trace_.event(fate.proposed);
+void ExplanationBuilder::add_stranded_write(Seq proposal, Seq end) {
+    add_event(detail, proposal);
+    add_active_partition(proposal);
+    const Record& proposed = trace_.event(proposal);
     const std::vector<Seq>& elections = trace_.elections();
     const auto rival = std::find_if(elections.begin(), elections.end(), [&](Seq seq) {
-        return seq > fate.proposed && trace_.event(seq).term > proposed.term;
+        return seq > proposal && trace_.event(seq).term > proposed.term;
     });
-    if (rival != elections.end() && *rival < fate.seq) add_election(*rival, detail);
-    const Seq stepped_down = trace_.next(proposed.node, fate.proposed, [](const Record& each) {
+    if (rival != elections.end() && *rival < end) add_election(*rival, detail);
+    const Seq stepped_down = trace_.next(proposed.node, proposal, [](const Record& each) {
         return has_kind(each, TraceKind::role_changed) &&
                each.label == static_cast<std::uint8_t>(raft::Role::follower);
     });
     add_event(detail, stepped_down);
-    add_lost_copies(fate.entry, fate.proposed);
+    add_lost_copies(entry_of(proposed), proposal);
 }
 
 // Returns true if the operation may have to do with the failure. If a client got a wrong answer, it
@@ -233,31 +371,38 @@ bool ExplanationBuilder::is_vacuous() const {
     return trace_.finding() != nullptr && trace_.finding()->verdict == "vacuous";
 }
 
-// A retried operation may have several entries. The one that was executed first counts or, if there
-// is none, the first one that a leader appended.
-FateClaim ExplanationBuilder::fate_of(const Call& call) {
-    FateClaim fate;
-    fate.op = call.op;
-    fate.client = call.client;
-    fate.request = trace_.request(call.op);
-    fate.invoke = call.invoke;
-    for (const Seq proposed : call.proposals) {
-        const EntryId entry = entry_of(trace_.event(proposed));
-        const Seq effect = trace_.executed(entry);
-        const bool is_preferred =
-            fate.proposed == 0 || (effect != 0 && (fate.seq == 0 || effect < fate.seq));
-        if (!is_preferred) continue;
-        fate.proposed = proposed;
-        fate.seq = effect;
-        fate.entry = entry;
+// Tells whether the operation took effect, which may differ from the result that its client got.
+Statement ExplanationBuilder::fate_of(const Call& call) {
+    const Seq proposed = decisive_proposal(trace_, call);
+    const EntryId entry = entry_of(trace_.event(proposed));
+    const Seq executed = proposed == 0 ? 0 : trace_.executed(entry);
+    const Seq lost = executed == 0 ? last_copy_lost_at(call) : 0;
+    const Seq decided = std::max(executed, lost);
+    Statement fate = trace_.about(decided == 0 ? trace_.last() : decided, Topic::fate);
+    const EventPattern proposes = does(nobody, TraceKind::proposed).of_operation(call.op);
+    if (proposed == 0)
+        return fate.add(
+            "When the run ended, {0.operation} had not taken effect, because no leader had "
+            "appended it to its log.",
+            {cite_call(trace_, call), none(proposes, 0, trace_.last())});
+
+    const char* form =
+        "When the run ended, {0.operation} had not taken effect. A leader had appended it as "
+        "{1.entry}, but no server had executed it.";
+    if (lost != 0)
+        form =
+            "The last copy of {0.operation}, which a leader had appended as {1.entry}, was gone. "
+            "The operation never took effect.";
+    if (executed != 0) form = "{0.operation} took effect when {2.node} executed it as {1.entry}.";
+    fate.entries = {entry};
+    fate.add(form, {cite_call(trace_, call), trace_.cite(proposed, proposes),
+                    executed == 0 ? fate.subject() : trace_.cite(executed, executes(entry))});
+    for (const Seq proposal : call.proposals) {
+        const EntryId copy = entry_of(trace_.event(proposal));
+        fate.cite(none(executes(copy), 0, executed == 0 ? trace_.last() : executed - 1));
+        for (const NodeId server : lost == 0 ? NodeSet{} : trace_.servers())
+            fate.cite(EntryCopy{server, copy, trace_.last(), Presence::absent});
     }
-    if (fate.seq != 0) {
-        fate.server = trace_.event(fate.seq).node;
-        return fate;
-    }
-    const Seq lost = last_copy_lost_at(call);
-    fate.fate = lost == 0 ? FateClaim::Fate::pending : FateClaim::Fate::lost;
-    fate.seq = lost == 0 ? trace_.last() : lost;
     return fate;
 }
 
@@ -300,7 +445,8 @@ void ExplanationBuilder::add_all_executions(Seq again) {
     }
     // Otherwise, the wrong answer is explained by this, too.
     if (detected_.contradiction() != nullptr) return;
-    if (const auto claim = repeated_execution(*call, again + 1)) steps_.add(essential, {*claim});
+    if (const auto repeated = repeated_execution(trace_, *call, again + 1, {}))
+        steps_.add(essential, {*repeated});
 }
 
 // Returns the event with which the client sent the request that the leader appended; 0 if the cause
@@ -314,26 +460,29 @@ Seq ExplanationBuilder::request_of(Seq proposed) const {
 // Adds why the client sent the request of the second proposal although a leader had already
 // appended the first one.
 void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
-    RetryClaim claim;
-    claim.first = request_of(first);
-    claim.seq = request_of(again);
-    if (claim.first == 0 || claim.first >= claim.seq) return;
-    claim.client = call.client;
-    claim.server = trace_.event(claim.first).peer;
-    claim.next = trace_.event(claim.seq).peer;
-    claim.request = trace_.request(call.op);
-    claim.waited = trace_.event(claim.seq).time - trace_.event(claim.first).time;
-    for (Seq seq = claim.first; seq < claim.seq; ++seq) {
-        const Record& each = trace_.event(seq);
-        if (each.op != call.op) continue;
-        const bool is_answered =
-            each.kind == Kind::deliver && each.node == call.client && each.peer == claim.server;
-        if (is_answered) return;
-        const bool is_lost =
-            each.kind == Kind::drop && each.node == claim.server && each.peer == call.client;
-        if (is_lost && claim.lost == 0) claim.lost = seq;
-    }
-    steps_.add(essential, {claim});
+    const Record& asked = trace_.event(request_of(first));
+    const Record& retried = trace_.event(request_of(again));
+    if (asked.seq == 0 || asked.seq >= retried.seq) return;
+    const auto is_answer = [&](const Record& event) {
+        return event.op == call.op && event.kind == Kind::deliver && event.peer == asked.peer;
+    };
+    if (trace_.previous(call.client, retried.seq, is_answer) > asked.seq) return;
+    const EventPattern asks = EventPattern{Kind::send, call.client}.of_operation(call.op);
+    const EventPattern answers{Kind::deliver, call.client, asked.peer};
+    Statement retry = trace_.about(retried.seq, Topic::detail, asks);
+    retry.cite(trace_.cite(asked.seq, asks))
+        .cite(none(answers.of_operation(call.op), asked.seq, retried.seq))
+        .say(fmt::format("{} sent {} again, to {}, because {} had not answered for {}.",
+                         name_of(call.client), quoted_request(trace_.request(call.op)),
+                         retried.peer == asked.peer ? "the same server" : name_of(retried.peer),
+                         name_of(asked.peer), span_text(retried.time - asked.time)));
+    const Seq lost = trace_.next(asked.peer, asked.seq, [&](const Record& event) {
+        return event.op == call.op && event.kind == Kind::drop && event.peer == call.client;
+    });
+    if (lost != 0 && lost < retried.seq)
+        retry.add(" {0.node}'s answer had been lost.",
+                  {trace_.cite(lost, EventPattern{Kind::drop})});
+    steps_.add(essential, {retry});
 }
 
 // Adds the event with which the same server had applied another entry of the same operation.
@@ -372,57 +521,11 @@ void ExplanationBuilder::add_repeated_executions(const linearizability::Violatio
     const std::vector<const Call*> calls = related_calls(violation);
     const Seq answered = trace_.call(violation.core.front())->result;
     for (const Call* call : calls) {
-        std::optional<RepeatedExecutionClaim> claim = repeated_execution(*call, answered);
-        if (!claim) continue;
-        set_write_between(*claim, calls);
-        steps_.add(essential, {*claim});
-        add_retry(*call, proposed_at(claim->first_entry), proposed_at(claim->entry));
-    }
-}
-
-// Returns the operation's last execution before the event, unless it was the first one.
-std::optional<RepeatedExecutionClaim> ExplanationBuilder::repeated_execution(const Call& call,
-                                                                             Seq before) const {
-    std::vector<std::pair<Seq, EntryId>> executions;
-    for (const Seq proposed : call.proposals) {
-        const EntryId entry = entry_of(trace_.event(proposed));
-        const Seq executed = trace_.executed(entry);
-        if (executed != 0 && executed < before) executions.emplace_back(executed, entry);
-    }
-    std::sort(executions.begin(), executions.end());
-    if (executions.size() < 2) return std::nullopt;
-    const auto& [seq, entry] = executions.back();
-    const auto& [first, first_entry] = executions[executions.size() - 2];
-    if (first_entry.index >= entry.index || first == seq) return std::nullopt;
-    RepeatedExecutionClaim claim;
-    claim.seq = seq;
-    claim.first = first;
-    claim.server = trace_.event(seq).node;
-    claim.client = call.client;
-    claim.request = trace_.request(call.op);
-    claim.entry = entry;
-    claim.first_entry = first_entry;
-    return claim;
-}
-
-// Sets the last write of `calls` that took effect between the two executions.
-void ExplanationBuilder::set_write_between(RepeatedExecutionClaim& claim,
-                                           const std::vector<const Call*>& calls) const {
-    for (const Call* call : calls) {
-        const auto kind = static_cast<OperationKind>(trace_.event(call->invoke).label);
-        if (kind == OperationKind::get) continue;
-        for (const Seq proposed : call->proposals) {
-            const EntryId entry = entry_of(trace_.event(proposed));
-            const Seq executed = trace_.executed(entry);
-            const bool is_between = claim.first_entry.index < entry.index &&
-                                    entry.index < claim.entry.index && claim.first < executed &&
-                                    executed < claim.seq && claim.between < executed;
-            if (!is_between) continue;
-            claim.between = executed;
-            claim.between_client = call->client;
-            claim.between_request = trace_.request(call->op);
-            claim.between_entry = entry;
-        }
+        const auto repeated = repeated_execution(trace_, *call, answered, calls);
+        if (!repeated) continue;
+        steps_.add(essential, {*repeated});
+        // Its entries begin with the later one.
+        add_retry(*call, proposed_at(repeated->entries[1]), proposed_at(repeated->entries[0]));
     }
 }
 

@@ -1,141 +1,191 @@
-// How steps are merged, sorted and selected.
-#include "scenarios/explain/builder/builder.hpp"
+// Merges, sorts, and selects steps, and joins their statements into sentences.
+#include "scenarios/explain/builder/steps.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
-#include <utility>
+#include <optional>
+#include <tuple>
 
-#include "kv/store/trace_schema.hpp"
+#include "kv/cluster/observers/phrases.hpp"
+#include "kv/cluster/observers/trace_words.hpp"
+#include "scenarios/explain/statements/event_sentences.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-// Returns true for two crashes, or two restarts, at one instant. So a power cut is one step.
-bool are_simultaneous(const Step& before, const Step& after) {
-    const auto* first = std::get_if<EventClaim>(&before.claims.front());
-    const auto* second = std::get_if<EventClaim>(&after.claims.front());
-    if (first == nullptr || second == nullptr) return false;
-    const sim::Record& a = first->record;
-    const sim::Record& b = second->record;
-    const bool is_crash_or_restart =
-        a.kind == sim::Kind::crash || has_kind(a, TraceKind::recovered);
-    return is_crash_or_restart && a.kind == b.kind && a.time == b.time;
+using Topic = Statement::Topic;
+
+// Returns true for two crashes, or two restarts.
+bool are_crashes_or_restarts(const Statement& one, const Statement& other) {
+    const sim::Record& event = one.subject().record;
+    return one.topic == Topic::event && other.topic == Topic::event &&
+           event.kind == other.subject().record.kind &&
+           (event.kind == sim::Kind::crash || has_kind(event, TraceKind::recovered));
 }
 
-// Claims about the consequences of an event belong to the step of that event.
+// A power cut is one step, and the consequences of an event belong to the step of that event.
 bool belong_together(const Step& before, const Step& after) {
-    const Claim& first = after.claims.front();
-    const bool is_consequence = std::holds_alternative<FateClaim>(first) ||
-                                std::holds_alternative<RemainingCopiesClaim>(first) ||
-                                std::holds_alternative<RepeatedExecutionClaim>(first) ||
-                                std::holds_alternative<ContradictionClaim>(first);
-    return are_simultaneous(before, after) || (is_consequence && seq_of(before) == seq_of(after));
+    const Statement& first = before.statements.front();
+    const Statement& second = after.statements.front();
+    if (are_crashes_or_restarts(first, second))
+        return first.subject().record.time == second.subject().record.time;
+    const bool is_consequence = second.topic == Topic::fate || second.topic == Topic::consequence ||
+                                second.topic == Topic::contradiction;
+    return is_consequence && first.seq == second.seq;
 }
 
-// Claims of one kind about the same events and entries say the same, unless they are about
-// different servers or checks.
-bool say_the_same(const Claim& a, const Claim& b) {
-    if (a.index() != b.index()) return false;
-    if (const auto* belief = std::get_if<BeliefClaim>(&a))
-        if (belief->node != std::get<BeliefClaim>(b).node) return false;
-    if (const auto* violation = std::get_if<ViolationClaim>(&a))
-        if (violation->check != std::get<ViolationClaim>(b).check) return false;
-    return events_of(a) == events_of(b) && entries_of(a) == entries_of(b);
+bool say_the_same(const Statement& one, const Statement& other) {
+    return one.seq == other.seq && one.text == other.text;
 }
 
 // An operation takes effect when its entry is applied.
-bool is_implied(const Claim& claim, const Claim& earlier) {
-    const auto* fate = std::get_if<FateClaim>(&claim);
-    const auto* event = std::get_if<EventClaim>(&earlier);
-    return say_the_same(claim, earlier) ||
-           (fate != nullptr && fate->fate == FateClaim::Fate::took_effect && event != nullptr &&
-            event->record.seq == fate->seq);
+bool is_implied(const Statement& statement, const Statement& earlier) {
+    const bool is_effect =
+        statement.topic == Topic::fate && has_kind(statement.subject().record, TraceKind::applied);
+    return say_the_same(statement, earlier) ||
+           (is_effect && earlier.topic == Topic::event && earlier.seq == statement.seq);
 }
 
-bool is_about(const Step& step, const Step& violation) {
-    return !step.claims.empty() && seq_of(step) == seq_of(violation);
-}
-
-// Moves the claims to the front of the violation's, except those that its sentence repeats.
+// Moves the statements into the violation's step, except those that its sentence repeats.
 void take_over(Step& step, Step& violation) {
-    std::erase_if(step.claims, [&](const Claim& claim) {
-        const auto* event = std::get_if<EventClaim>(&claim);
-        if (event == nullptr || event->record.seq != seq_of(violation)) return false;
-        const auto kind = static_cast<TraceKind>(event->record.kind);
-        return kind == TraceKind::configured || kind == TraceKind::snapshot_taken ||
-               kind == TraceKind::committed || kind == TraceKind::voted;
-    });
-    // The first claim must be about the step's event.
-    // (std::stable_partition would do, but takes seconds to compile for a variant this large.)
-    std::vector<Claim> claims;
-    for (const Claim& claim : step.claims)
-        if (events_of(claim).front() == seq_of(violation)) claims.push_back(claim);
-    for (const Claim& claim : violation.claims) claims.push_back(claim);
-    for (const Claim& claim : step.claims)
-        if (events_of(claim).front() != seq_of(violation)) claims.push_back(claim);
-    violation.claims = std::move(claims);
-    step.claims.clear();
+    const sim::Seq seq = violation.seq();
+    std::vector<Statement>& all = violation.statements;
+    auto place = all.begin();
+    for (Statement& statement : step.statements) {
+        const auto kind = static_cast<TraceKind>(statement.subject().record.kind);
+        const bool is_repeated = kind == TraceKind::configured || kind == TraceKind::committed ||
+                                 kind == TraceKind::snapshot_taken || kind == TraceKind::voted;
+        if (statement.seq == seq && !(statement.topic == Topic::event && is_repeated))
+            place = all.insert(place, statement) + 1;
+    }
+    // The first statement must be about the step's event, so the others come last.
+    for (Statement& statement : step.statements)
+        if (statement.seq != seq) all.push_back(std::move(statement));
+    step.statements.clear();
 }
 
-// The verdict comes last.
-std::size_t rank_of(const Step& step) {
-    const Claim& first = step.claims.front();
-    return std::holds_alternative<VerdictClaim>(first) ? std::variant_size_v<Claim> : first.index();
+// Returns true if the two differ only in their server.
+bool are_alike(const Statement& one, const Statement& other) {
+    if (one.topic == Topic::loss) return other.topic == Topic::loss && one.entries == other.entries;
+    if (!are_crashes_or_restarts(one, other)) return false;
+    const sim::Record& first = one.subject().record;
+    const sim::Record& second = other.subject().record;
+    if (first.kind == sim::Kind::crash) return first.label == second.label;
+    return std::tuple(first.term, first.peer, first.a) ==
+           std::tuple(second.term, second.peer, second.a);
+}
+
+// Returns the statement's sentence for all of `servers`, or its own text if there are none.
+std::string words_for_all(NodeSet servers, const Statement& statement) {
+    if (servers.is_empty()) return statement.text;
+    if (statement.topic == Topic::loss)
+        return fmt::format("As a result, {} lost {}.", list_of(servers),
+                           name(statement.entries.front()));
+    const sim::Record& event = statement.subject().record;
+    return event.kind == sim::Kind::crash ? crash_sentence(servers, event)
+                                          : restart_sentence(servers, event);
+}
+
+// `cause` is the scenario's step whose words come right before these; null if there is none.
+std::string sentences_of(std::vector<const Statement*> statements, const CitedEvent* cause) {
+    std::string text;
+    std::optional<Time> time;  // of the last event in `text`
+    while (!statements.empty()) {
+        const Statement& next = *statements.front();
+        NodeSet servers;
+        std::erase_if(statements, [&](const Statement* other) {
+            const bool is_alike = are_alike(next, *other);
+            if (is_alike) servers.insert(other->subject().record.node);
+            return is_alike || other == &next;
+        });
+        const sim::Record& event = next.subject().record;
+        const bool is_event = next.topic == Topic::event;
+        const bool is_direct = is_event && cause != nullptr && event.cause == cause->record.seq;
+        const std::string words =
+            is_direct ? sentence_after(*cause, next.subject()) : words_for_all(servers, next);
+        if (words.empty()) continue;
+        if (!text.empty()) text += " ";
+        // A report puts one time before a step, which may have an append and its later answer.
+        if (is_event && time && *time != event.time)
+            text += fmt::format("At {}: ", to_text(event.time));
+        if (is_event) time = event.time;
+        text += words;
+    }
+    return text;
 }
 
 }  // namespace
 
-sim::Seq seq_of(const Step& step) {
-    return events_of(step.claims.front()).front();
+std::string words_of(const Step& step) {
+    std::vector<std::string> steps;  // of the scenario
+    const CitedEvent* last_step = nullptr;
+    std::vector<const Statement*> others;
+    for (const Statement& statement : step.statements) {
+        if (statement.topic != Topic::step) {
+            others.push_back(&statement);
+            continue;
+        }
+        steps.push_back(statement.text);
+        last_step = &statement.subject();
+    }
+    std::string text = sentences_of(std::move(others), last_step);
+    if (last_step == nullptr) return text;
+    if (text.empty() && step_kind(last_step->record) == StepKind::operation)
+        text = "The client had to finish an earlier operation first.";
+    return fmt::format("{} {}{}{}", plural("Step", steps.size()), joined(steps),
+                       text.empty() ? "." : ": ", text);
 }
 
 std::vector<Step> without_repetition(std::vector<Step> steps) {
     for (std::size_t i = 1; i < steps.size(); ++i) {
-        const bool is_violation = std::holds_alternative<ViolationClaim>(steps[i].claims.front());
-        for (std::size_t j = i; is_violation && j > 0 && is_about(steps[j - 1], steps[i]); --j)
+        if (steps[i].topic() != Topic::violation) continue;
+        const auto is_about_it = [&](const Step& step) {
+            return !step.statements.empty() && step.seq() == steps[i].seq();
+        };
+        for (std::size_t j = i; j > 0 && is_about_it(steps[j - 1]); --j)
             take_over(steps[j - 1], steps[i]);
     }
-    std::vector<Claim> made;
+    std::vector<Statement> made;
     for (Step& step : steps) {
-        std::erase_if(step.claims, [&](const Claim& claim) {
-            const bool is_made = std::any_of(made.begin(), made.end(), [&](const Claim& earlier) {
-                return is_implied(claim, earlier);
+        std::erase_if(step.statements, [&](const Statement& statement) {
+            const bool is_made = std::any_of(made.begin(), made.end(), [&](const auto& earlier) {
+                return is_implied(statement, earlier);
             });
-            made.push_back(claim);
+            made.push_back(statement);
             return is_made;
         });
     }
-    std::erase_if(steps, [](const Step& step) { return step.claims.empty(); });
+    std::erase_if(steps, [](const Step& step) { return step.statements.empty(); });
     return steps;
 }
 
-void Steps::add(Step::Importance importance, std::vector<Claim> claims) {
-    const Step added{std::move(claims), importance};
+void Steps::add(Step::Importance importance, std::vector<Statement> statements) {
+    Step added{std::move(statements), importance};
     const auto same = std::find_if(steps_.begin(), steps_.end(), [&](const Step& step) {
-        return seq_of(step) == seq_of(added) &&
-               step.claims.front().index() == added.claims.front().index();
+        return step.seq() == added.seq() && step.topic() == added.topic();
     });
-    if (same == steps_.end()) return steps_.push_back(added);
+    if (same == steps_.end()) return steps_.push_back(std::move(added));
     same->importance = std::max(same->importance, importance);
-    for (const Claim& claim : added.claims) {
-        const bool is_new =
-            std::none_of(same->claims.begin(), same->claims.end(),
-                         [&](const Claim& known) { return say_the_same(known, claim); });
-        if (is_new) same->claims.push_back(claim);
+    for (Statement& statement : added.statements) {
+        const auto says_it = [&](const Statement& known) { return say_the_same(known, statement); };
+        if (std::none_of(same->statements.begin(), same->statements.end(), says_it))
+            same->statements.push_back(std::move(statement));
     }
 }
 
 std::vector<Step> Steps::in_order() const {
     std::vector<Step> sorted = steps_;
-    std::stable_sort(sorted.begin(), sorted.end(), [](const Step& a, const Step& b) {
-        return std::pair(seq_of(a), rank_of(a)) < std::pair(seq_of(b), rank_of(b));
+    // add() has merged the steps that are equal in both.
+    std::sort(sorted.begin(), sorted.end(), [](const Step& a, const Step& b) {
+        return std::pair(a.seq(), a.topic()) < std::pair(b.seq(), b.topic());
     });
+    const auto part_of = [this](const Step& step) {
+        return std::lower_bound(borders_.begin(), borders_.end(), step.seq());
+    };
     std::vector<Step> merged;
     for (Step& step : sorted) {
-        const auto part_of = [this](const Step& each) {
-            return std::lower_bound(borders_.begin(), borders_.end(), seq_of(each));
-        };
         if (merged.empty() || !belong_together(merged.back(), step) ||
             part_of(merged.back()) != part_of(step)) {
             merged.push_back(std::move(step));
@@ -143,7 +193,8 @@ std::vector<Step> Steps::in_order() const {
         }
         Step& last = merged.back();
         last.importance = std::max(last.importance, step.importance);
-        std::move(step.claims.begin(), step.claims.end(), std::back_inserter(last.claims));
+        for (Statement& statement : step.statements)
+            last.statements.push_back(std::move(statement));
     }
     return merged;
 }

@@ -1,5 +1,7 @@
 // Weaves the steps of the scenario into an explanation. A step such as `crash n1` joins the
 // sentence about its effect. A step such as `wait 1s` has no effect, so it joins the next sentence.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -7,8 +9,8 @@
 #include <set>
 #include <utility>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/claims/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
@@ -23,51 +25,25 @@ Seq last_event_of_failure(const TraceIndex& trace, const std::vector<Step>& expl
     if (finding == nullptr || finding->event == 0) return trace.last();
     Seq horizon = std::min(finding->event, trace.last());
     for (const Step& step : explanation)
-        for (const Claim& claim : step.claims)
-            if (std::holds_alternative<ContradictionClaim>(claim))
-                horizon = std::max(horizon, seq_of(step));
+        for (const Statement& statement : step.statements)
+            if (statement.topic == Topic::contradiction) horizon = std::max(horizon, step.seq());
     return horizon;
 }
 
 // Returns true if this step of the explanation only says that events happened, and draws no
 // conclusion.
 bool only_lists_events(const Step& step) {
-    return std::all_of(step.claims.begin(), step.claims.end(), [](const Claim& claim) {
-        return std::holds_alternative<EventClaim>(claim) ||
-               std::holds_alternative<ScenarioStepClaim>(claim);
+    return std::all_of(step.statements.begin(), step.statements.end(), [](const Statement& told) {
+        return told.topic == Topic::event || told.topic == Topic::step;
     });
 }
 
-// Returns what became of the messages on the links of the fault that the event begins, up to the
-// fault's end or `horizon`. Returns nullopt if it met none, or if it doesn't act on messages.
-std::optional<TrafficClaim> traffic_of(const TraceIndex& trace, Seq fault, Seq horizon) {
-    using enum TrafficClaim::Fate;
-    const Record& begin = trace.event(fault);
-    const std::optional<TrafficClaim::Fate> fate = effect_on_messages(sim::row_of(begin));
-    if (!fate) return std::nullopt;
-    TrafficClaim claim{fault, fault, *fate, 0, {}, {}};
-    const auto ends = [&](const Record& event) {
-        // In both events, `a` is the fault's number.
-        return event.kind == Kind::fault_off && event.a == begin.a;
-    };
-    while (claim.end < horizon && !ends(trace.event(claim.end))) ++claim.end;
-    // A delayed message may arrive after the fault has ended, so this reads on to the end of the
-    // trace. A loss counts by when it happened, but a delay or a copy by when the message was sent.
-    for (Seq seq = fault; seq <= trace.last(); ++seq) {
-        const Record& event = trace.event(seq);
-        if (!shows(*fate, event)) continue;
-        const Record& sent = trace.event(event.msg);
-        const Seq hit_event = *fate == lost ? seq : sent.seq;
-        if (hit_event < fault || hit_event > claim.end || !is_on_links(trace.details(fault), sent))
-            continue;
-        const Duration took = *fate == late ? event.time - sent.time : Duration{};
-        ++claim.count;
-        // The example is the first message or, among late ones, the slowest.
-        if (claim.count > 1 && took <= claim.took) continue;
-        claim.example = sent;
-        claim.took = took;
-    }
-    return claim.count == 0 ? std::nullopt : std::optional(claim);
+// Returns the scenario's step in quotes, which words_of() lists before the other statements.
+Statement quoted_step(const TraceIndex& trace, Seq step) {
+    constexpr std::size_t longest = 200;
+    const std::string_view text = trace.text(step);
+    return trace.about(step, Topic::step, does(nobody, TraceKind::step))
+        .say(fmt::format("\"{}\"", text.size() > longest ? shortened(text) : std::string(text)));
 }
 
 // Merges the scenario's steps with the sentences about events, in the order of time.
@@ -82,8 +58,7 @@ class Story {
     std::vector<Step> with(const std::vector<Seq>& scenario) {
         for (const Seq step : scenario) {
             tell_events_before(step);
-            pending_steps_.push_back(
-                {step, StepKind{trace_.event(step).label}, std::string(trace_.text(step))});
+            pending_steps_.push_back(step);
             if (!acts_on_cluster(step)) continue;
             // The previous action can get no more effects, so it needs its own sentence now.
             tell_open_action();
@@ -95,7 +70,7 @@ class Story {
         // steps join its sentence.
         Step last;
         if (!pending_steps_.empty() && !sentences_.empty() &&
-            seq_of(sentences_.back()) > pending_steps_.front().seq) {
+            sentences_.back().seq() > pending_steps_.front()) {
             last = std::move(sentences_.back());
             sentences_.pop_back();
         }
@@ -116,15 +91,16 @@ class Story {
     // latest action shares a sentence with that action, and with its other effects of the same
     // moment.
     void tell_events_before(Seq end) {
-        for (; next_ < events_.size() && seq_of(events_[next_]) < end; ++next_) {
+        for (; next_ < events_.size() && events_[next_].seq() < end; ++next_) {
             Step& event = events_[next_];
             const bool is_effect = last_acting_step_ != 0 && is_effect_of(last_acting_step_, event);
             // The action must be told before an unrelated event. The closing step always needs its
             // own sentence, because tell() doesn't quote it.
             if (!is_effect || trace_.is(last_acting_step_, StepKind::closing)) tell_open_action();
             if (is_effect && has_sentence(last_acting_step_) && continues_last_sentence(event)) {
-                std::vector<Claim>& claims = sentences_.back().claims;
-                std::move(event.claims.begin(), event.claims.end(), std::back_inserter(claims));
+                std::vector<Statement>& statements = sentences_.back().statements;
+                std::move(event.statements.begin(), event.statements.end(),
+                          std::back_inserter(statements));
             } else {
                 // Scenario steps after the one that caused this event go into the next sentence.
                 const Seq last = is_effect ? last_acting_step_ : end;
@@ -140,16 +116,15 @@ class Story {
         constexpr Duration moment = milliseconds(50);
         return !sentences_.empty() && only_lists_events(event) &&
                only_lists_events(sentences_.back()) &&
-               trace_.event(seq_of(event)).time - trace_.event(seq_of(sentences_.back())).time <
-                   moment;
+               trace_.event(event.seq()).time - trace_.event(sentences_.back().seq()).time < moment;
     }
 
     bool has_sentence(Seq step) const {
-        return pending_steps_.empty() || pending_steps_.front().seq > step;
+        return pending_steps_.empty() || pending_steps_.front() > step;
     }
 
     bool is_effect_of(Seq step, const Step& told) const {
-        const Record& event = trace_.event(seq_of(told));
+        const Record& event = trace_.event(told.seq());
         if (trace_.step_behind(event.seq) == step) return true;
         if (trace_.is(step, StepKind::request))
             return event.time == trace_.event(step).time &&
@@ -166,12 +141,12 @@ class Story {
         tell({beginning_of(last_acting_step_), Step::Importance::context}, last_acting_step_);
     }
 
-    // Returns claims (checkable facts) about the faults, operations, and requests that the
-    // scenario's step began or ended, for a step whose effect has no sentence. A network fault is
-    // described by the messages that it hit, which tells a reader more than its name.
-    std::vector<Claim> beginning_of(Seq step) const {
-        if (trace_.is(step, StepKind::closing)) return {trace_.claim_about(step)};
-        std::vector<Claim> claims;
+    // Tells the faults, operations, and requests that the scenario's step began or ended, for a
+    // step whose effect has no sentence. A network fault is described by the messages that it hit,
+    // which tells a reader more than its name.
+    std::vector<Statement> beginning_of(Seq step) const {
+        if (trace_.is(step, StepKind::closing)) return {trace_.happened(step)};
+        std::vector<Statement> statements;
         for (Seq seq = step + 1; seq <= trace_.last() && trace_.step_behind(seq) == step; ++seq) {
             const Record& event = trace_.event(seq);
             const bool begins = event.kind == Kind::fault_on &&
@@ -179,24 +154,23 @@ class Story {
             if (const auto traffic = begins ? traffic_of(trace_, seq, horizon_) : std::nullopt)
                 return {*traffic};
             // If the step begins several faults, the first stands for all of them.
-            const bool is_mentioned = event.kind == Kind::fault_off || (begins && claims.empty()) ||
-                                      trace_.is(seq, TraceKind::invoke) ||
-                                      trace_.is(seq, TraceKind::requested);
-            if (is_mentioned) claims.emplace_back(trace_.claim_about(seq));
+            const bool is_mentioned =
+                event.kind == Kind::fault_off || (begins && statements.empty()) ||
+                trace_.is(seq, TraceKind::invoke) || trace_.is(seq, TraceKind::requested);
+            if (is_mentioned) statements.push_back(trace_.happened(seq));
         }
-        return claims;
+        return statements;
     }
 
     // Adds the sentence to the result, together with the scenario's steps up to the event `last`
     // that have no sentence yet.
     void tell(Step sentence, Seq last) {
-        const auto end =
-            std::find_if(pending_steps_.begin(), pending_steps_.end(),
-                         [&](const ScenarioStepClaim& pending) { return pending.seq > last; });
+        const auto end = std::upper_bound(pending_steps_.begin(), pending_steps_.end(), last);
         for (auto step = pending_steps_.begin(); step != end; ++step)
-            if (step->kind != StepKind::closing) sentence.claims.emplace_back(*step);
+            if (!trace_.is(*step, StepKind::closing))
+                sentence.statements.push_back(quoted_step(trace_, *step));
         pending_steps_.erase(pending_steps_.begin(), end);
-        if (!sentence.claims.empty()) sentences_.push_back(std::move(sentence));
+        if (!sentence.statements.empty()) sentences_.push_back(std::move(sentence));
     }
 
     TraceIndex& trace_;
@@ -205,7 +179,7 @@ class Story {
     std::size_t next_ = 0;         // the first of `events_` that isn't in the result
     std::vector<Step> sentences_;  // the result so far
     // The scenario's steps that have no sentence yet.
-    std::vector<ScenarioStepClaim> pending_steps_;
+    std::vector<Seq> pending_steps_;
     // The scenario's last step that acted on the cluster; 0 once an unrelated event has followed
     // it.
     Seq last_acting_step_ = 0;
@@ -214,7 +188,7 @@ class Story {
 // Returns true if this step of the explanation only says that a step of the scenario was taken, or
 // began a fault.
 bool repeats_the_scenario(const TraceIndex& trace, const Step& step, Seq horizon) {
-    const Record& event = trace.event(seq_of(step));
+    const Record& event = trace.event(step.seq());
     if (!only_lists_events(step) || event.seq > horizon) return false;
     return trace.is(event.seq, TraceKind::step) ||
            (event.kind == Kind::fault_on && event.cause != 0 &&
@@ -245,7 +219,7 @@ std::vector<Step> with_scenario(TraceIndex& trace, std::vector<Step> explanation
     events.separate_at(scenario);
     for (Step& step : explanation)
         if (!repeats_the_scenario(trace, step, horizon))
-            events.add(step.importance, std::move(step.claims));
+            events.add(step.importance, std::move(step.statements));
     // A `chaos` step causes many crashes and elections, and most have nothing to do with the
     // failure.
     if (!has_chaos) add_milestones(trace, horizon, first_violation, events);
@@ -273,10 +247,9 @@ class Milestones {
     Milestones(TraceIndex& trace, Seq first_violation, Steps& steps)
         : trace_(trace), first_violation_(first_violation), steps_(steps) {
         for (const Step& step : steps.all()) {
-            explained_events_.insert(seq_of(step));
-            for (const Claim& claim : step.claims)
-                if (const auto* event = std::get_if<EventClaim>(&claim))
-                    explained_events_.insert(event->record.seq);
+            explained_events_.insert(step.seq());
+            for (const Statement& statement : step.statements)
+                if (statement.topic == Topic::event) explained_events_.insert(statement.seq);
         }
     }
 
@@ -366,23 +339,42 @@ class Milestones {
     void add(const Record& event) {
         if (event.kind == Kind::crash) add_lost_bytes(event);
         if (explained_events_.contains(event.seq)) return;
-        steps_.add(Step::Importance::context, {claim_of(event)});
+        steps_.add(Step::Importance::context, {statement_of(event)});
         if (trace_.is(event.seq, TraceKind::snapshot_loaded)) add_origin_of(event);
     }
 
-    Claim claim_of(const Record& event) {
-        if (trace_.is_election(event.seq))
-            return election_claim(trace_, event.seq, first_violation_);
-        if (event.kind == Kind::boot)
-            return RefusedStartClaim{event.seq, event.node, std::string(trace_.text(event.seq))};
-        if (event.kind != Kind::sync_failed) return trace_.claim_about(event.seq);
+    Statement statement_of(const Record& event) {
+        if (trace_.is_election(event.seq)) return election_at(trace_, event.seq, first_violation_);
+        if (event.kind == Kind::boot) return refused_start(event);
+        return event.kind == Kind::sync_failed ? failed_sync(event) : trace_.happened(event.seq);
+    }
+
+    // The text of the boot is the server's own error message.
+    Statement refused_start(const Record& boot) const {
+        const std::string_view reason = trace_.text(boot.seq);
+        return trace_.about(boot.seq, Topic::symptom)
+            .add("{0.node} refused to start",
+                 {some({Kind::crash, boot.node}, boot.seq, boot.seq + 1)})
+            .say(fmt::format("{}{}.", reason.empty() ? "" : ": ", reason));
+    }
+
+    Statement failed_sync(const Record& event) const {
         const Seq next = trace_.next(event.node, event.seq, [](const Record&) { return true; });
         const bool went_on = next != 0 && trace_.event(next).kind != Kind::crash;
         // n2 gets WW_SAVE_FAILED, so it is no mistake that it goes on. Only such a server has a
         // line of its log in this event.
-        if (went_on && !trace_.text(event.seq).empty()) return trace_.claim_about(event.seq);
-        return FailedSyncClaim{event.seq, event.node, static_cast<raft::FileId>(event.label),
-                               went_on};
+        if (went_on && !trace_.text(event.seq).empty()) return trace_.happened(event.seq);
+        const std::string server = name_of(event.node);
+        const char* file = file_phrase(raft::FileId{event.label});
+        Statement failed = trace_.about(event.seq, Topic::detail);
+        failed.say(fmt::format("The sync of {}'s {} failed, so what it had written may be lost. ",
+                               server, file));
+        if (!went_on) return failed.say("It stopped.");
+        failed.gist =
+            fmt::format("{} went on after a sync of its {} had failed, and relied on that write.",
+                        server, file);
+        return failed.add("But it went on without reading its disk again.",
+                          {none({Kind::crash, event.node}, event.seq, next)});
     }
 
     void add_lost_bytes(const Record& crash) {
@@ -392,7 +384,7 @@ class Milestones {
             const Record& loss = trace_.event(seq);
             if (loss.kind != Kind::disk_lost || loss.cause != crash.seq) return;
             steps_.add(Step::Importance::context,
-                       {trace_.claim_about(crash.seq), trace_.claim_about(seq)});
+                       {trace_.happened(crash.seq), trace_.happened(seq)});
         }
     }
 
@@ -416,13 +408,6 @@ class Milestones {
 };
 
 }  // namespace
-
-ElectedClaim election_claim(const TraceIndex& trace, Seq election, Seq first_violation) {
-    const Record& won = trace.event(election);
-    const Ballots ballots = trace.ballots(election);
-    const bool is_early = election < first_violation;
-    return {election, won.node, Term{won.term}, ballots, trace.members(election), is_early};
-}
 
 void add_milestones(TraceIndex& trace, Seq horizon, Seq first_violation, Steps& steps) {
     Milestones(trace, first_violation, steps).add_until(horizon);

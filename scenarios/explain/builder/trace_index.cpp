@@ -5,7 +5,8 @@
 
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
-#include "scenarios/explain/claims/messages.hpp"
+#include "scenarios/explain/statements/event_sentences.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 
 namespace whitewater::kv {
 
@@ -104,65 +105,43 @@ Seq TraceIndex::step_behind(Seq seq) const {
     return 0;
 }
 
-EventClaim TraceIndex::claim_about(Seq seq) const {
+CitedEvent TraceIndex::cite(Seq seq, const std::optional<EventPattern>& pattern) const {
     const Record& record = event(seq);
+    // An `applied` event doesn't name its operation, but the entry's `proposed` event does.
     const OperationId op = is(seq, TraceKind::applied) ? operation_in(entry_of(record)) : record.op;
-    return {record, std::string(text(seq)), request(op)};
+    const sim::Details contents = details(record.msg);
+    return {record,
+            std::string(text(seq)),
+            request(op),
+            {contents.begin(), contents.end()},
+            std::string(text(record.msg)),
+            pattern};
+}
+
+CitedState TraceIndex::state(NodeId node, Seq moment) {
+    const ServerView& view = server(node, moment);
+    return {node, moment, view.role, view.term, view.vote, view.last, view.durable, view.committed};
+}
+
+Statement TraceIndex::about(Seq seq, Statement::Topic topic,
+                            const std::optional<EventPattern>& pattern) const {
+    return Statement(seq, topic).cite(cite(seq, pattern));
+}
+
+Statement TraceIndex::happened(Seq seq) const {
+    using enum TraceKind;
+    Statement statement = about(seq, Statement::Topic::event);
+    statement.say(sentence_about(statement.subject()));
+    if (is(seq, proposed) || is(seq, applied) || is(seq, configured) || is(seq, TraceKind::members))
+        statement.entries = {entry_of(event(seq))};
+    // An explanation names a cleared vote only if the term stayed the same.
+    if (is(seq, voted) && event(seq).peer == nobody) statement.gist = statement.text;
+    return statement;
 }
 
 bool TraceIndex::is_election(Seq seq) const {
     return is(seq, TraceKind::role_changed) &&
            event(seq).label == static_cast<std::uint8_t>(raft::Role::leader);
-}
-
-// Only votes of the leader's term count, and a crash discards them.
-Ballots TraceIndex::ballots(Seq election) const {
-    const Record& leader = event(election);
-    std::vector<Seq> counted;
-    for (Seq seq = election; seq >= 1; --seq) {
-        const Record& each = event(seq);
-        if (each.node != leader.node) continue;
-        if (each.kind == sim::Kind::crash) break;
-        if (is(seq, TraceKind::vote_received) && each.term == leader.term) counted.push_back(seq);
-    }
-    std::reverse(counted.begin(), counted.end());
-    Ballots made;
-    NodeSet miscounted;
-    for (const Seq seq : counted) {
-        const NodeId voter = event(seq).peer;
-        if (made.votes.contains(voter)) {
-            made.repeated.insert(voter);
-        } else if (has_voted(voter, election)) {
-            made.votes.insert(voter);
-        } else if (!miscounted.contains(voter)) {
-            miscounted.insert(voter);
-            made.miscounts.push_back(miscount(seq));
-        }
-    }
-    for (const NodeId voter : servers_)
-        if (!made.votes.contains(voter) && has_voted(voter, election)) made.uncounted.insert(voter);
-    return made;
-}
-
-// A vote for another server counts when it is sent, a vote for itself when it is cast.
-bool TraceIndex::has_voted(NodeId voter, Seq election) const {
-    const Record& leader = event(election);
-    const auto kind = voter == leader.node ? TraceKind::voted : TraceKind::vote_sent;
-    const Seq vote = next(voter, 0, [&](const Record& each) {
-        return has_kind(each, kind) && each.peer == leader.node && each.term == leader.term;
-    });
-    return vote != 0 && vote < election;
-}
-
-Miscount TraceIndex::miscount(Seq counted) const {
-    const Record& vote = event(counted);
-    Miscount made{vote.peer, counted, 0, {}, {}};
-    if (vote.cause == 0 || event(vote.cause).kind != sim::Kind::deliver) return made;
-    const Record& message = event(vote.cause);
-    made.message = message.seq;
-    made.kind = static_cast<raft::MessageKind>(message.label);
-    made.term = Term{message.term};
-    return made;
 }
 
 const Call* TraceIndex::call(OperationId op) const {

@@ -11,7 +11,7 @@
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/server_view.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/claim.hpp"
+#include "scenarios/explain/statements/statement.hpp"
 #include "sim/trace/fault_events.hpp"
 #include "sim/trace/trace.hpp"
 
@@ -53,7 +53,7 @@ class TraceIndex {
     // Returns an empty event for 0, which a damaged trace may have in place of a message's number.
     // REQUIRES: seq <= last().
     const sim::Record& event(sim::Seq seq) const {
-        return seq == 0 ? none : trace_.records[seq - 1];
+        return seq == 0 ? no_event : trace_.records[seq - 1];
     }
     std::string_view text(sim::Seq seq) const { return trace_.text_of(seq); }
     sim::Details details(sim::Seq seq) const { return trace_.details_of(seq); }
@@ -75,8 +75,6 @@ class TraceIndex {
     // Returns all servers that ever started.
     NodeSet servers() const { return servers_; }
     const std::vector<sim::Seq>& elections() const { return elections_; }
-    // Returns the votes with which the leader was elected.
-    Ballots ballots(sim::Seq election) const;
 
     // Returns all operations in the order of their calls.
     const std::vector<Call>& calls() const { return calls_; }
@@ -116,11 +114,19 @@ class TraceIndex {
 
     // Returns the step of the scenario that caused the event without any delay; 0 if none did.
     sim::Seq step_behind(sim::Seq seq) const;
-    // Returns the claim that the event happened.
-    EventClaim claim_about(sim::Seq seq) const;
+
+    // These return facts for a statement to cite: an event that matches `pattern`, and a server's
+    // state after an event.
+    CitedEvent cite(sim::Seq seq, const std::optional<EventPattern>& pattern = {}) const;
+    CitedState state(NodeId node, sim::Seq moment);
+    // Returns a statement without words, which cites its own event.
+    Statement about(sim::Seq seq, Statement::Topic topic,
+                    const std::optional<EventPattern>& pattern = {}) const;
+    // Returns the statement that the event happened.
+    Statement happened(sim::Seq seq) const;
 
   private:
-    static constexpr sim::Record none{};
+    static constexpr sim::Record no_event{};
 
     // The time from a crash until the restarted server has read back its log.
     struct Downtime {
@@ -130,9 +136,6 @@ class TraceIndex {
         sim::Seq end = 0;        // the last entry is read back
         std::vector<raft::Term> log;
     };
-
-    bool has_voted(NodeId voter, sim::Seq election) const;
-    Miscount miscount(sim::Seq counted) const;
 
     void add(const sim::Record& event);
     void add_to_downtimes(const sim::Record& event);

@@ -1,11 +1,15 @@
 // Explains the verdict: a violation and its evidence, or a scenario that failed without one.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <optional>
 #include <set>
 #include <string>
 #include <utility>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
+#include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/builder/builder.hpp"
 #include "sim/trace/fault_events.hpp"
 
@@ -25,7 +29,57 @@ const Violation& earliest_of(const raft::Findings& findings) {
     return rule != nullptr && rule->event <= verdict.event ? *rule : verdict;
 }
 
+std::string with_period(const std::string& text) {
+    return text.ends_with('.') ? text : text + ".";
+}
+
+std::string rule_sentence(raft::Check check) {
+    const std::string_view section = raft::check_row(check).section;
+    const std::string source =
+        section.empty() ? "" : fmt::format(" (Ongaro's dissertation, {})", section);
+    return fmt::format("In a correct Raft, {}{}.", raft::check_row(check).meaning, source);
+}
+
+// Returns the violation's first sentence, which usually says why the action is wrong. A short one,
+// such as "n1 saved term 2 after term 3", doesn't, so it gets the broken rule appended.
+std::string summary_of_violation(const Violation& violation) {
+    constexpr std::ptrdiff_t min_words = 10;
+    std::string action = first_sentence_of(violation.sentence);
+    const std::optional<raft::Check> check = raft::check_named(violation.property);
+    if (!check || raft::is_property(*check) ||
+        std::count(action.begin(), action.end(), ' ') >= min_words)
+        return action;
+    action.pop_back();
+    return fmt::format("{}, but in a correct Raft, {}.", action, raft::check_row(*check).meaning);
+}
+
+// `opening` precedes the name of the check.
+Statement violation_at(const TraceIndex& trace, const Violation& found, const char* opening) {
+    Statement violation = trace.about(found.event, Topic::violation);
+    violation.entries = found.entries;
+    violation.check = found.property;
+    violation.gist = summary_of_violation(found);
+    if (const auto check = raft::check_named(found.property))
+        violation.rule = rule_sentence(*check);
+    return violation.say(fmt::format("The run {} \"{}\": {}", opening, spaced(found.property),
+                                     with_period(found.sentence)));
+}
+
 }  // namespace
+
+Statement contradiction_at(const TraceIndex& trace, Seq answer,
+                           const linearizability::Violation& violation) {
+    Statement contradiction = trace.about(answer, Topic::contradiction);
+    contradiction.check = name_of(raft::Check::linearizability);
+    return contradiction.say(fmt::format("This answer cannot be linearized{}: {}",
+                                         violation.core.size() < 2 ? "" : " with the others",
+                                         with_period(violation.sentence)));
+}
+
+Statement verdict_of(const TraceIndex& trace) {
+    return trace.about(trace.event_of_verdict(), Topic::verdict)
+        .say("The run failed: " + with_period(trace.verdict()));
+}
 
 const Violation* first_serious_violation(const raft::Findings& findings) {
     for (const Violation& found : findings.all())
@@ -42,21 +96,19 @@ void ExplanationBuilder::add_violations() {
     if (detected_.findings.is_empty()) return;
     const Violation& earliest = earliest_of(detected_.findings);
     const Violation* property = detected_.findings.first_property();
-    if (&earliest != property) add_violation(earliest, ViolationClaim::Place::first_rule);
+    if (&earliest != property) add_violation(earliest);
     // Advice calls itself harmless, so it can't be the decision behind anything graver. And an
     // early warning, such as a snapshot with the wrong members, may precede the rule that names a
     // failure.
     const Violation* grave = first_serious_violation(detected_.findings);
     if (grave != nullptr && grave->event != earliest.event &&
         grave->severity == Violation::rule_broken) {
-        std::vector<Claim> claims = trigger_of(trace_, grave->event);
-        claims.insert(claims.begin(),
-                      ViolationClaim{grave->event, ViolationClaim::Place::further, grave->property,
-                                     grave->sentence, grave->entries});
-        steps_.add(essential, std::move(claims));
+        std::vector<Statement> statements = trigger_of(trace_, grave->event);
+        statements.insert(statements.begin(), violation_at(trace_, *grave, "also violated"));
+        steps_.add(essential, std::move(statements));
     }
     if (property == nullptr) return;
-    add_violation(*property, ViolationClaim::Place::first_property);
+    add_violation(*property);
     add_later_violations(*property);
 }
 
@@ -71,52 +123,48 @@ void ExplanationBuilder::add_later_violations(const Violation& first) {
         // Another name for the same event says nothing new.
         if (properties.insert(found.property).second && found.event != first.event &&
             properties.size() <= max_later_violations + 1)
-            add_violation(found, ViolationClaim::Place::further);
+            steps_.add(essential, {violation_at(trace_, found, "also violated")});
     }
 }
 
-void ExplanationBuilder::add_violation(const Violation& found, ViolationClaim::Place place) {
-    std::vector<Claim> claims{
-        ViolationClaim{found.event, place, found.property, found.sentence, found.entries}};
-    const bool is_first = place != ViolationClaim::Place::further;
+// Adds the first violated rule or property, with its circumstances and its evidence.
+void ExplanationBuilder::add_violation(const Violation& found) {
+    const Record& seen = trace_.event(found.event);
+    const Violation* property = detected_.findings.first_property();
+    std::vector<Statement> told{violation_at(
+        trace_, found, &found == property ? "violated the property" : "violated the invariant")};
+    const std::optional<raft::Check> check = raft::check_named(found.property);
     // If the entry was lost later, its history says more.
-    const bool is_old_commit =
-        raft::check_named(found.property) == raft::Check::commits_own_term_only;
-    if (is_old_commit && detected_.findings.first_property() == nullptr) {
-        const Index index{trace_.event(found.event).a};
-        const NodeId leader = trace_.event(found.event).node;
-        const Term term = trace_.server(leader, found.event).term_at(index);
-        if (const auto unsafe = old_term_commit({term, index}, found.event))
-            claims.emplace_back(*unsafe);
+    if (check == raft::Check::commits_own_term_only && property == nullptr) {
+        const Term term = trace_.server(seen.node, seen.seq).term_at(Index{seen.a});
+        if (const auto unsafe = old_term_commit(trace_, {term, Index{seen.a}}, seen.seq))
+            told.push_back(*unsafe);
     }
     // The evidence of an election or a lease says what it rests on.
-    const std::optional<raft::Check> check = raft::check_named(found.property);
-    const bool is_decision =
-        is_first && !trace_.is_election(found.event) && check != raft::Check::exclusive_lease;
-    if (is_decision) {
+    if (!trace_.is_election(seen.seq) && check != raft::Check::exclusive_lease) {
         const Violation& earliest = earliest_of(detected_.findings);
-        std::vector<Claim> known;
+        std::vector<Statement> known;
         if (&found == &earliest)
-            known = circumstances_of(trace_, found.event);
-        else if (trace_.event(found.event).cause != trace_.event(earliest.event).cause)
-            known = trigger_of(trace_, found.event);
-        claims.insert(claims.end(), known.begin(), known.end());
+            known = circumstances_of(trace_, seen.seq);
+        else if (seen.cause != trace_.event(earliest.event).cause)
+            known = trigger_of(trace_, seen.seq);
+        told.insert(told.end(), known.begin(), known.end());
     }
     // n1 learns of term 3, and removes its own entries before it gives up the role of leader.
-    if (check == raft::Check::leader_append_only) {
-        const BeliefClaim believed = belief(trace_.event(found.event).node, found.event);
-        if (believed.led != Term{}) claims.emplace_back(believed);
-    }
-    const NodeId elected =
-        trace_.is_election(found.event) ? trace_.event(found.event).node : nobody;
+    if (check == raft::Check::leader_append_only && term_it_led(trace_, seen.seq) != Term{})
+        told.push_back(belief_at(trace_, seen.seq));
     // The explanation follows the write that the clients missed, so say if this leader lacked it.
-    const bool may_lack_write = is_first && is_node(elected) && missing_write_acked_ != 0 &&
-                                found.event > missing_write_acked_ &&
-                                !is_about(found, missing_write_);
-    if (may_lack_write && !trace_.has_entry(elected, missing_write_, found.event))
-        claims.emplace_back(MissingEntryClaim{found.event, elected, missing_write_});
-    steps_.add(essential, std::move(claims));
-    if (is_first) add_evidence(found);
+    const bool may_lack_write = trace_.is_election(seen.seq) && missing_write_acked_ != 0 &&
+                                seen.seq > missing_write_acked_ && !is_about(found, missing_write_);
+    if (may_lack_write && !trace_.has_entry(seen.node, missing_write_, seen.seq)) {
+        told.push_back(
+            trace_.about(seen.seq, Topic::detail)
+                .add("{0.node} also lacked {0.entry}.",
+                     {EntryCopy{seen.node, missing_write_, seen.seq, Presence::absent}}));
+        told.back().entries = {missing_write_};
+    }
+    steps_.add(essential, std::move(told));
+    add_evidence(found);
 }
 
 // Shows which disks held the entry that the leader committed, and the last truncation that replaced
@@ -126,7 +174,7 @@ void ExplanationBuilder::add_unsafe_commit(Seq committed) {
     const Index index{seen.a};
     const EntryId entry{trace_.server(seen.node, committed).term_at(index), index};
     if (entry.term == Term{}) return;
-    steps_.add(detail, {copies(entry, committed)});
+    steps_.add(detail, {copies_of(trace_, entry, committed)});
     const Seq truncated = trace_.previous(seen.node, committed, of_kind(TraceKind::truncated));
     if (trace_.event(truncated).a <= index.value) add_event(detail, truncated);
 }
@@ -149,8 +197,8 @@ Seq ExplanationBuilder::add_last(TraceKind kind, NodeId server, Seq event) {
 void ExplanationBuilder::add_lease(NodeId server, Seq event) {
     const Seq leased = add_last(TraceKind::leased, server, event);
     if (leased == 0) return;
-    if (const auto replies = replies_to(trace_, leased, RepliesClaim::Topic::time))
-        steps_.add(essential, {event_claim(leased), *replies});
+    if (const auto replies = confirmations_at(trace_, leased))
+        steps_.add(essential, {trace_.happened(leased), *replies});
     add_last(TraceKind::transferring, server, event);
     for (Seq seq = event; seq >= 1; --seq)
         if (const Record& each = trace_.event(seq);
@@ -165,8 +213,14 @@ void ExplanationBuilder::add_later_lease_holder(const Violation& found) {
     const auto next = std::upper_bound(elections.begin(), elections.end(), found.event);
     if (next == elections.begin()) return;
     add_election(*std::prev(next), essential);
-    for (VoteClaim vote : votes_for(trace_, *std::prev(next))) {
-        add_last_contact(trace_, vote);
+    for (Statement& vote : votes_for(trace_, *std::prev(next))) {
+        const Record& request = trace_.event(vote.events().at(1));
+        const Seq heard = trace_.previous(request.node, request.seq, [&](const Record& event) {
+            return is_from_leader(event) && event.peer != request.peer;
+        });
+        if (heard != 0)
+            vote.add(" {0.node} had last heard from the leader {0.peer} ", {trace_.cite(heard)})
+                .say(earlier(request.time - trace_.event(heard).time) + ".");
         steps_.add(detail, {vote});
     }
 }
@@ -208,7 +262,7 @@ void ExplanationBuilder::add_evidence(const Violation& found) {
     if (trace_.is(found.event, TraceKind::truncated)) add_truncation(found.event);
     if (trace_.is(found.event, TraceKind::recovered)) {
         add_event(essential, trace_.crash_before(found.event));
-        steps_.add(essential, restart_claims(found.event));
+        steps_.add(essential, restart_at(trace_, found.event));
     }
     // Add the last snapshot that the server took or loaded, if there is one.
     const auto is_snapshot = of_kind(TraceKind::snapshot_taken, TraceKind::snapshot_loaded);
@@ -276,12 +330,67 @@ std::optional<Duration> lasting_of(sim::Details step) {
 
 // Returns the input on which a server crashed, or failed the audit. If its process died, the trace
 // may end before that call.
-std::vector<Claim> circumstances_of_stop(TraceIndex& trace, const sim::TraceFinding& finding) {
+std::vector<Statement> circumstances_of_stop(TraceIndex& trace, const sim::TraceFinding& finding) {
     if (finding.verdict != "safety" || finding.event > trace.last()) return {};
     const Record& event = trace.event(finding.event);
     const NodeId server = finding.servers.empty() ? event.node : finding.servers.front();
     if (event.node == server && event.time == finding.at) return circumstances_of(trace, event.seq);
     return {};
+}
+
+// Returns the step whose load was scheduled to run longest, if that is beyond `deadline` and no
+// step before `await` stopped it; otherwise 0.
+Seq longest_load(const TraceIndex& trace, Seq await, Time deadline) {
+    Seq longest = 0;
+    Time until = deadline;
+    for (Seq seq = await - 1; seq > 0 && !trace.is(seq, StepKind::stop_load); --seq) {
+        const auto lasting =
+            trace.is(seq, StepKind::load) ? lasting_of(trace.details(seq)) : std::nullopt;
+        const Time end = trace.event(seq).time + lasting.value_or(Duration{});
+        if (!lasting || end <= deadline || end < until) continue;
+        longest = seq;
+        until = end;
+    }
+    return longest;
+}
+
+// A load that was still running when the scenario's last step gave up waiting for it.
+struct UnfinishedLoad {
+    Statement statement;
+    bool was_progressing = false;  // an operation completed in the last second
+};
+
+std::optional<UnfinishedLoad> unfinished_load(const TraceIndex& trace) {
+    if (trace.finding()->verdict != "liveness" || trace.finding()->name != "await") return {};
+    const Seq await = step_before(trace, trace.last());
+    const std::optional<Duration> within = lasting_of(trace.details(await));
+    if (!within || !trace.details(await).find(TraceDetail::for_load)) return {};
+    const Time deadline = trace.event(await).time + *within;
+    const Seq load = longest_load(trace, await, deadline);
+    if (load == 0) return {};
+    std::vector<Seq> answers;
+    for (Seq seq = await; seq <= trace.last(); ++seq)
+        if (const ResultWord word{trace.event(seq).label}; trace.is(seq, TraceKind::result) &&
+                                                           word != ResultWord::refused &&
+                                                           word != ResultWord::timeout)
+            answers.push_back(seq);
+
+    const EventPattern steps = does(nobody, TraceKind::step);
+    Statement statement = trace.about(trace.last(), Topic::detail);
+    statement.cite(trace.cite(load, steps.labeled(StepKind::load)))
+        .cite(trace.cite(await, steps.labeled(StepKind::await)))
+        .cite(none(steps.labeled(StepKind::stop_load), load, trace.last()))
+        .say(fmt::format(
+            "The load was scheduled to run until {}, and no step stopped it, but '{}' waited only "
+            "until {}. In that time, ",
+            to_text(trace.event(load).time + lasting_of(trace.details(load)).value()),
+            trace.text(await), to_text(deadline)));
+    if (answers.empty()) return UnfinishedLoad{statement.say("no operation completed.")};
+    const Duration before = deadline - trace.event(answers.back()).time;
+    statement.cite(trace.cite(answers.back(), does(nobody, TraceKind::result)))
+        .say(fmt::format("{} {} completed, the last one {} before the deadline.", answers.size(),
+                         plural("operation", answers.size()), span_text(before)));
+    return UnfinishedLoad{statement, before < seconds(1)};
 }
 
 }  // namespace
@@ -290,59 +399,15 @@ std::vector<Claim> circumstances_of_stop(TraceIndex& trace, const sim::TraceFind
 void ExplanationBuilder::add_scenario_failure() {
     const sim::TraceFinding* finding = trace_.finding();
     if (finding == nullptr || trace_.last() == 0) return;
-    std::vector<Claim> claims{VerdictClaim{trace_.event_of_verdict(), trace_.verdict()}};
-    if (const std::optional<UnfinishedLoadClaim> load = unfinished_load()) {
-        claims.emplace_back(*load);
-        constexpr Duration recently = seconds(1);
-        is_explained_by_load_ = load->last_answer != 0 && load->before < recently;
+    std::vector<Statement> told{verdict_of(trace_)};
+    if (const std::optional<UnfinishedLoad> load = unfinished_load(trace_)) {
+        told.push_back(load->statement);
+        is_explained_by_load_ = load->was_progressing;
     }
     if (finding->verdict == "liveness" && !is_explained_by_load_) add_waits(trace_, steps_);
-    const std::vector<Claim> known = circumstances_of_stop(trace_, *finding);
-    claims.insert(claims.end(), known.begin(), known.end());
-    steps_.add(essential, std::move(claims));
-}
-
-// Returns the load that was scheduled to run longest, if the last step waited for loads and failed.
-std::optional<UnfinishedLoadClaim> ExplanationBuilder::unfinished_load() const {
-    if (trace_.finding()->verdict != "liveness" || trace_.finding()->name != "await")
-        return std::nullopt;
-    const Seq await = step_before(trace_, trace_.last());
-    if (await == 0 || !trace_.details(await).find(TraceDetail::for_load)) return std::nullopt;
-    std::optional<UnfinishedLoadClaim> longest;
-    for (Seq seq = 1; seq < await; ++seq) {
-        if (trace_.is(seq, StepKind::stop_load)) longest.reset();
-        if (!trace_.is(seq, StepKind::load)) continue;
-        const std::optional<UnfinishedLoadClaim> load = unfinished_load(seq, await);
-        if (load && (!longest || load->until > longest->until)) longest = load;
-    }
-    return longest;
-}
-
-// Returns nullopt if the load was scheduled to end before the deadline.
-std::optional<UnfinishedLoadClaim> ExplanationBuilder::unfinished_load(Seq load, Seq await) const {
-    const std::optional<Duration> lasting = lasting_of(trace_.details(load));
-    const std::optional<Duration> within = lasting_of(trace_.details(await));
-    if (!lasting || !within) return std::nullopt;
-    UnfinishedLoadClaim made{trace_.last(),
-                             load,
-                             await,
-                             std::string(trace_.text(await)),
-                             trace_.event(load).time + *lasting,
-                             trace_.event(await).time + *within,
-                             0,
-                             0,
-                             {}};
-    if (made.until <= made.deadline) return std::nullopt;
-    for (Seq seq = await; seq <= trace_.last(); ++seq) {
-        const Record& each = trace_.event(seq);
-        const auto word = static_cast<ResultWord>(each.label);
-        const bool is_unknown = word == ResultWord::refused || word == ResultWord::timeout;
-        if (!trace_.is(seq, TraceKind::result) || is_unknown) continue;
-        ++made.answered;
-        made.last_answer = seq;
-    }
-    if (made.last_answer != 0) made.before = made.deadline - trace_.event(made.last_answer).time;
-    return made;
+    const std::vector<Statement> known = circumstances_of_stop(trace_, *finding);
+    told.insert(told.end(), known.begin(), known.end());
+    steps_.add(essential, std::move(told));
 }
 
 }  // namespace whitewater::kv

@@ -1,17 +1,39 @@
 // Sums up the requests that each server kept sending at the end of a run, and the answers to them.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
 #include <utility>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/claims/messages.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 
 namespace whitewater::kv {
 
 namespace {
 
-using Answer = WaitClaim::Answer;
+// The outcome of the requests of one kind to one server: its last reply or, if there was none, the
+// last thing that happened to a request.
+struct Answer {
+    // `silent` means no reply, and `answered` a reply that says neither yes nor no.
+    enum class Fate : std::uint8_t { silent, lost, ignored, refused, granted, answered };
+
+    NodeId peer;
+    std::uint64_t sent = 0;  // the number of requests
+    Fate fate{};
+    std::uint8_t reason = 0;  // a DropCause, DropReason, or Refusal
+};
+
+// The requests that a node kept sending, with one answer for each peer.
+using RequestsByKind = std::map<MessageKind, std::vector<Answer>>;
+
+Answer::Fate outcome_of_reply(sim::Details reply) {
+    if (!reply.find(TraceDetail::outcome)) return Answer::Fate::answered;
+    return is_refusal(reply) ? Answer::Fate::refused : Answer::Fate::granted;
+}
 
 constexpr std::size_t max_waiting = 7;
 
@@ -55,13 +77,10 @@ class Requests {
                  Answer::Fate::ignored, event.label);
     }
 
-    std::vector<WaitClaim::Requests> all() const {
-        std::vector<WaitClaim::Requests> by_kind;
-        for (const auto& [kind_and_peer, answer] : answers_) {
-            const MessageKind kind = kind_and_peer.first;
-            if (by_kind.empty() || by_kind.back().kind != kind) by_kind.push_back({kind, {}});
-            by_kind.back().answers.push_back(answer);
-        }
+    RequestsByKind all() const {
+        RequestsByKind by_kind;
+        for (const auto& [kind_and_peer, answer] : answers_)
+            by_kind[kind_and_peer.first].push_back(answer);
         return by_kind;
     }
 
@@ -92,53 +111,137 @@ class Requests {
     std::set<std::pair<MessageKind, NodeId>> reached_;
 };
 
-WaitClaim wait_of(TraceIndex& trace, NodeId node, Seq since) {
+const char* reason_to_ignore(std::uint64_t reason) {
+    return word_at(
+        std::array{" as malformed", " as outdated", " as outdated",
+                   ", because the sender was no member", ", because a leader had just been heard",
+                   ", because the term had another leader",
+                   ", because they would replace committed entries"},
+        reason);
+}
+
+// Returns a clause on what became of a waiting server's requests to `peers`, such as "n2 and n3
+// were down". All of `peers` have the outcome of `answer`.
+std::string outcome_clause(MessageKind kind, const Answer& answer, NodeSet peers) {
+    const std::string names = list_of(peers);
+    switch (answer.fate) {
+        case Answer::Fate::lost:
+            if (answer.reason != static_cast<std::uint8_t>(sim::DropCause::down))
+                return "those to " + names + " were lost";
+            return fmt::format("{} {} down", names, peers.size() == 1 ? "was" : "were");
+        case Answer::Fate::ignored:
+            return fmt::format("{} ignored them{}", names, reason_to_ignore(answer.reason));
+        case Answer::Fate::refused:
+            return fmt::format("{} refused in the end{}", names, reason_of_refusal(answer.reason));
+        case Answer::Fate::granted:
+            if (kind == MessageKind::request) return names + " answered";
+            // A follower also says yes to a snapshot that it ignores.
+            if (kind == MessageKind::install_snapshot) return names + " answered";
+            return names + (is_replication(kind) ? " accepted at least one" : " said yes");
+        case Answer::Fate::answered:
+            return names + " answered";
+        case Answer::Fate::silent:
+            break;
+    }
+    return "no reply to those came from " + names;
+}
+
+// Sums up a node's requests of one kind, as in "asked for votes 12 times: n2 refused; n3 was down".
+// Peers with the same outcome share a clause. A client's requests are added up, because it asks one
+// server at a time. A server asks all peers at once, so its highest count is given.
+std::string requests_phrase(MessageKind kind, const std::vector<Answer>& answers) {
+    std::uint64_t count = 0;
+    std::string outcomes;
+    NodeSet described;
+    for (const Answer& answer : answers) {
+        count = kind == MessageKind::request ? count + answer.sent : std::max(count, answer.sent);
+        NodeSet alike;
+        for (const Answer& other : answers)
+            if (other.fate == answer.fate && other.reason == answer.reason)
+                alike.insert(other.peer);
+        if (described.contains(answer.peer)) continue;
+        outcomes += (outcomes.empty() ? "" : "; ") + outcome_clause(kind, answer, alike);
+        described = described | alike;
+    }
+    // The phrases are in the order of MessageKind.
+    const char* verb = word_at(std::array{"asked for votes", "", "asked for pre-votes", "",
+                                          "sent entries or heartbeats", "", "sent a snapshot", "",
+                                          "", "sent a request", "", "", "asked for a read index"},
+                               static_cast<std::uint64_t>(kind));
+    if (count == 1) return fmt::format("{} once: {}", verb, outcomes);
+    const bool is_uneven = kind != MessageKind::request &&
+                           std::any_of(answers.begin(), answers.end(), [count](const auto& answer) {
+                               return answer.sent != count;
+                           });
+    const bool is_per_server = kind != MessageKind::request && answers.size() > 1;
+    return fmt::format("{} {}{} times{}: {}", verb, is_uneven ? "up to " : "", count,
+                       is_per_server ? " per server" : "", outcomes);
+}
+
+// Returns the requests that the node sent after the event `since`.
+RequestsByKind requests_of(const TraceIndex& trace, NodeId node, Seq since) {
     Requests requests(trace, node);
     for (Seq seq = since + 1; seq <= trace.last(); ++seq) requests.follow(trace.event(seq));
-    const raft::Term first_term = trace.server(node, since).term;
-    return {trace.previous(node, trace.last(), [](const Record&) { return true; }),
-            since,
-            trace.event(trace.last()).time - trace.event(since).time,
-            node,
-            first_term,
-            trace.server(node, trace.last()).term,
-            requests.all()};
+    return requests.all();
+}
+
+// Tells those requests, in a statement about the node's last event.
+Statement wait_of(const TraceIndex& trace, NodeId node, Seq since) {
+    const RequestsByKind requests = requests_of(trace, node, since);
+    const Seq last = trace.last();
+    Statement wait = trace.about(trace.previous(node, last, [](const Record&) { return true; }),
+                                 requests.empty() ? Topic::silence : Topic::wait);
+    std::vector<std::string> phrases;
+    for (const auto& [kind, answers] : requests) {
+        phrases.push_back(requests_phrase(kind, answers));
+        for (const Answer& answer : answers) {
+            wait.cite(EventCount{sends(node, kind).with(answer.peer), since, last, answer.sent});
+            if (answer.fate >= Answer::Fate::refused)
+                wait.cite(some({Kind::deliver, node, answer.peer}, since, last));
+        }
+    }
+    if (requests.empty()) {
+        phrases.emplace_back("never asked for votes");
+        wait.cite(none(sends(node, MessageKind::request_vote), since, last));
+    }
+    return wait.say(fmt::format("In the last {}, {} {}.",
+                                span_text(trace.event(last).time - trace.event(since).time),
+                                name_of(node), fmt::join(phrases, ". It ")));
 }
 
 // Returns the last message of this kind between the two; 0 if there is none.
-Seq last_message(const TraceIndex& trace, NodeId from, NodeId to, MessageKind kind) {
+Seq last_sent(const TraceIndex& trace, NodeId from, NodeId to, MessageKind kind) {
     return trace.previous(from, trace.last(), [&](const Record& event) {
-        return event.kind == Kind::send && event.peer == to &&
-               event.label == static_cast<std::uint8_t>(kind);
+        return event.kind == Kind::send && event.peer == to && MessageKind{event.label} == kind;
     });
 }
 
 // Adds the leader's last round trip with the first follower that answers but doesn't catch up. If
 // the leader's match index is beyond that follower's log, also adds the event that set it.
-void add_stuck_follower(TraceIndex& trace, const WaitClaim& wait, Steps& steps) {
-    const raft::Index leader_last = trace.server(wait.node, trace.last()).last;
-    for (const WaitClaim::Requests& requests : wait.requests) {
-        for (const Answer& answer : requests.answers) {
-            const raft::Index follower_last = trace.server(answer.peer, trace.last()).last;
-            // The outcomes after `refused` are `granted` and `answered`. So a stuck follower has
-            // replied, and both messages below exist.
+void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Steps& steps) {
+    const NodeId leader = trace.event(wait.seq).node;
+    const Index leader_last = trace.server(leader, trace.last()).last;
+    for (const auto& [kind, answers] : requests_of(trace, leader, since)) {
+        for (const Answer& answer : answers) {
+            const Index follower_last = trace.server(answer.peer, trace.last()).last;
+            // The outcomes after `refused` are `granted` and `answered`.
             const bool is_stuck =
                 answer.fate == Answer::Fate::refused ||
                 (answer.fate > Answer::Fate::refused && follower_last < leader_last);
-            if (!is_replication(requests.kind) || !is_stuck) continue;
-            std::vector<Claim> claims{wait};
-            for (const Seq sent :
-                 {last_message(trace, wait.node, answer.peer, requests.kind),
-                  last_message(trace, answer.peer, wait.node, reply_to(requests.kind))})
-                claims.emplace_back(message_of(trace, sent, wait.seq, MessageClaim::Use::sent));
-            steps.add(Step::Importance::essential, std::move(claims));
-            const Seq match = trace.previous(wait.node, trace.last(), [&](const Record& event) {
-                return trace.is(event.seq, TraceKind::match_advanced) && event.peer == answer.peer;
+            if (!is_replication(kind) || !is_stuck) continue;
+            std::vector<Statement> told{wait};
+            // etcd's raft answers a snapshot with a message of another kind.
+            for (const Seq sent : {last_sent(trace, leader, answer.peer, kind),
+                                   last_sent(trace, answer.peer, leader, reply_to(kind))})
+                if (sent != 0) told.push_back(last_message(trace, sent, wait.seq));
+            steps.add(Step::Importance::essential, std::move(told));
+            const Seq match = trace.previous(leader, trace.last(), [&](const Record& event) {
+                return has_kind(event, TraceKind::match_advanced) && event.peer == answer.peer;
             });
             if (match == 0 || trace.event(match).a <= follower_last.value) return;
-            claims = trigger_of(trace, match);
-            claims.insert(claims.begin(), trace.claim_about(match));
-            return steps.add(Step::Importance::essential, std::move(claims));
+            told = trigger_of(trace, match);
+            told.insert(told.begin(), trace.happened(match));
+            return steps.add(Step::Importance::essential, std::move(told));
         }
     }
 }
@@ -158,13 +261,13 @@ void add_waits(TraceIndex& trace, Steps& steps) {
     std::size_t added = 0;
     for (const NodeId server : trace.servers()) {
         if (!trace.server(server, trace.last()).is_up) continue;
-        const WaitClaim wait = wait_of(trace, server, since);
+        const Statement wait = wait_of(trace, server, since);
         // If there is a leader, a server that sends no requests isn't waiting for anything.
-        if ((has_leader && wait.requests.empty()) || ++added > max_waiting) continue;
+        if ((has_leader && wait.topic == Topic::silence) || ++added > max_waiting) continue;
         steps.add(Step::Importance::essential, {wait});
         if (trace.server(server, wait.seq).role != raft::Role::leader) continue;
-        add_stuck_follower(trace, wait, steps);
-        const auto replies = replies_to(trace, wait.seq, RepliesClaim::Topic::entries);
+        add_stuck_follower(trace, wait, since, steps);
+        const auto replies = acknowledgments_at(trace, wait.seq);
         const ServerView& view = trace.server(server, wait.seq);
         if (replies && view.committed < view.last)
             steps.add(Step::Importance::essential, {wait, *replies});
@@ -174,7 +277,7 @@ void add_waits(TraceIndex& trace, Steps& steps) {
         std::find_if(trace.calls().begin(), trace.calls().end(),
                      [&](const Call& call) { return call.result == 0 && call.invoke <= since; });
     if (!has_leader || open_call == trace.calls().end()) return;
-    if (const WaitClaim wait = wait_of(trace, open_call->client, since); !wait.requests.empty())
+    if (const Statement wait = wait_of(trace, open_call->client, since); wait.topic == Topic::wait)
         steps.add(Step::Importance::essential, {wait});
 }
 

@@ -41,7 +41,7 @@
 // preceding term at 4.3 s, the explanation would blame n1 for that instead.
 //
 // A rule that relies on a missing event first asks whether the Raft reports such events at all.
-// Each rule returns a Statement with its evidence, which verify/statements.cpp verifies.
+// Each rule returns a Statement with its evidence, which is_confirmed() verifies.
 #pragma once
 
 #include <initializer_list>
@@ -49,7 +49,8 @@
 #include <optional>
 
 #include "scenarios/explain/builder/builder.hpp"
-#include "scenarios/explain/claims/statement.hpp"
+#include "scenarios/explain/statements/messages.hpp"
+#include "scenarios/explain/statements/statement.hpp"
 
 namespace whitewater::kv::decisions {
 
@@ -58,12 +59,6 @@ namespace whitewater::kv::decisions {
 using enum raft::MessageKind;
 using enum EventPattern::Answer;
 using raft::Role;
-
-// These return a pattern for the messages of one kind that a server sends or receives, or for its
-// other events of one kind.
-EventPattern sends(NodeId server, MessageKind kind);
-EventPattern gets(NodeId server, MessageKind kind);
-EventPattern does(NodeId server, TraceKind kind);
 
 // Queries on the trace of a failed run, which also build the evidence for a Statement.
 class TraceQueries {
@@ -101,7 +96,7 @@ class TraceQueries {
     // These return evidence for a Statement: an event, a server's state, that no event matches,
     // that a majority answered, and a count. never() and majority() don't verify their claims;
     // is_confirmed() does that later.
-    CitedFact cite(Seq seq) const;
+    CitedFact cite(Seq seq) const { return index_.cite(seq); }
     CitedFact state(NodeId server, Seq moment) const;
     CitedFact never(const EventPattern& pattern, Seq after) const;
     CitedFact majority(const EventPattern& arrivals, Seq after, Seq until) const;
@@ -155,7 +150,7 @@ WrongDecision missed_answer(const TraceQueries& run);
 struct Journey {
     Seq sent = 0;
     Seq until = 0;
-    TrafficClaim::Fate fate = TrafficClaim::Fate::late;
+    MessageFate fate = MessageFate::late;
 };
 
 // Ends a sentence about a late or duplicated message with the fault that caused this, if the trace

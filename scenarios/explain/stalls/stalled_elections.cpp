@@ -2,8 +2,8 @@
 // heartbeats.
 #include <algorithm>
 
-#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 
 namespace whitewater::kv::decisions {
 

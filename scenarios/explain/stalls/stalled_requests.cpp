@@ -40,7 +40,7 @@ void find_unserved_client(StalledCluster& stall, const Record& election, Access 
     const Seq arrival = first_unserved(stall, access, sends(leader, reply).with_answer(yes), ready);
     if (arrival == 0) return;
     const auto for_request = [&](const EventPattern& pattern) {
-        return pattern.where(&EventPattern::operation, run[arrival].op.value);
+        return pattern.of_operation(run[arrival].op);
     };
     const EventPattern acks = gets(leader, append_entries_reply).in_term(election.term);
     const Seq confirmed = run.first_majority(acks, arrival);
@@ -188,7 +188,7 @@ void examine_requests(StalledCluster& stall, const Record& election) {
 namespace {
 
 EventPattern of_operation(const EventPattern& pattern, const Record& event) {
-    return pattern.where(&EventPattern::operation, event.op.value);
+    return pattern.of_operation(event.op);
 }
 
 bool went_to_down_server(const Record& drop) {
@@ -242,7 +242,7 @@ Statement& add_obstacles(const TraceQueries& run, const Record& held, const Reco
     if (role == Role::follower || role == Role::learner) return statement;
     const EventCount heard = run.count({Kind::deliver, held.node}, held.seq, result.seq);
     const bool has_majority =
-        run.index().members(result.seq).is_met_by(heard.peers | NodeSet::of(held.node));
+        run.index().members(result.seq).is_met_by(*heard.peers | NodeSet::of(held.node));
     if (!has_majority && run.sees({raft::Evidence::members})) {
         const bool is_read = run.index().call(held.op)->proposals.empty();
         const bool needs_lease = role == Role::leader && is_read && lacks_lease(run, held);
@@ -351,8 +351,8 @@ WrongDecision missed_answer(const TraceQueries& run) {
         return {};
     WrongDecision reason = reason_for(run, result);
     if (!reason) return {};
-    reason->cited_facts.push_back(run.cite(result.seq));
-    reason->gist = reason->form;
+    reason->cite(run.cite(result.seq));
+    reason->gist = reason->text;
     return reason;
 }
 

@@ -1,19 +1,9 @@
 // Finds and counts the events that match a pattern, by scanning the trace.
+#include <algorithm>
+
 #include "scenarios/explain/stalls/decisions.hpp"
 
 namespace whitewater::kv::decisions {
-
-EventPattern sends(NodeId server, MessageKind kind) {
-    return EventPattern{Kind::send, server}.labeled(kind);
-}
-
-EventPattern gets(NodeId server, MessageKind kind) {
-    return EventPattern{Kind::deliver, server}.labeled(kind);
-}
-
-EventPattern does(NodeId server, TraceKind kind) {
-    return {static_cast<Kind>(kind), server};
-}
 
 TraceQueries::TraceQueries(const sim::Trace& trace, TraceIndex& index,
                            const raft::Findings& findings)
@@ -77,33 +67,46 @@ std::uint64_t TraceQueries::detail(Seq seq, TraceDetail key) const {
     return index_.details(index_.event(seq).msg).find(key).value_or(0);
 }
 
-CitedFact TraceQueries::cite(Seq seq) const {
-    const Seq sent = index_.event(seq).msg;
-    const sim::Details details = index_.details(sent);
-    return CitedEvent{
-        index_.claim_about(seq), {details.begin(), details.end()}, std::string(index_.text(sent))};
-}
-
+// Sums up the log as one range of entries for each of its last few terms.
 CitedFact TraceQueries::state(NodeId server, Seq moment) const {
     const Seq own_event = last_of(server, moment);
-    return knowledge_of(index_, own_event, own_event);
+    CitedState state = index_.state(server, own_event);
+    state.has_snapshot = snapshot_index_at(index_, server, own_event) != Index{};
+    std::vector<CitedState::Run>& log = state.log.emplace();
+    // Each entry has an event, so the log can't be longer than the event's number. That bounds the
+    // loop for a damaged trace.
+    for (Index index = std::min(state.last, Index{own_event}); index > Index{};
+         index = previous(index)) {
+        const Term term = index_.server(server, own_event).term_at(index);
+        if (log.empty() || log.back().last.term != term) {
+            if (log.size() == CitedState::max_runs) break;
+            log.push_back({index, {term, index}});
+        }
+        log.back().first = index;
+    }
+    std::reverse(log.begin(), log.end());
+    return state;
 }
 
 CitedFact TraceQueries::never(const EventPattern& pattern, Seq after) const {
-    return EventCount{pattern, after, end(), index_.event(end()).time - index_.event(after).time};
+    EventCount counted = none(pattern, after, end());
+    counted.span = index_.event(end()).time - index_.event(after).time;
+    return counted;
 }
 
 CitedFact TraceQueries::majority(const EventPattern& arrivals, Seq after, Seq until) const {
     EventCount counted = count(arrivals, after, until);
-    counted.is_majority = true;
+    counted.bound = EventCount::Bound::majority;
     return counted;
 }
 
 EventCount TraceQueries::count(const EventPattern& pattern, Seq after, Seq until) const {
-    EventCount counted{pattern, after, until, index_.event(until).time - index_.event(after).time};
+    EventCount counted{pattern, after, until};
+    counted.span = index_.event(until).time - index_.event(after).time;
+    NodeSet& peers = counted.peers.emplace();
     for (Seq seq = first(pattern, after); seq != 0 && seq <= until; seq = first(pattern, seq)) {
         ++counted.count;
-        if (is_node(index_.event(seq).peer)) counted.peers.insert(index_.event(seq).peer);
+        if (is_node(index_.event(seq).peer)) peers.insert(index_.event(seq).peer);
     }
     return counted;
 }

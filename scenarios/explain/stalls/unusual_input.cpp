@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {
@@ -35,7 +35,7 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
     const Record& sent = run[message.sent];
     const Time until = run[message.until].time;
     const sim::Details details = run.index().details(fault.seq);
-    const bool pauses_receiver = message.fate == TrafficClaim::Fate::late &&
+    const bool pauses_receiver = message.fate == MessageFate::late &&
                                  run.index().begins<Pause>(fault.seq) &&
                                  details.nodes(sim::DetailKey::nodes).contains(sent.peer);
     const bool hits_message = effect_on_messages(sim::row_of(fault)) == message.fate &&
@@ -43,7 +43,7 @@ bool accounts_for(const TraceQueries& run, const Record& fault, const Journey& m
     if (!pauses_receiver && !hits_message) return false;
     const Record& end = end_of(run, fault);
     if (end.seq != 0 && end.seq < sent.seq) return false;
-    if (message.fate == TrafficClaim::Fate::repeated) return true;
+    if (message.fate == MessageFate::repeated) return true;
     const Time kept_until = end.seq == 0 ? until : std::min(end.time, until);
     const Duration kept = kept_until - std::max(sent.time, fault.time);
     const std::optional<std::uint64_t> delay = details.find(sim::DetailKey::by_us);
@@ -76,7 +76,7 @@ Seq fault_behind(const TraceQueries& run, const Journey& message) {
         uncertain.push_back(fault);
     }
     if (uncertain.size() != 1) return 0;
-    const bool is_late = message.fate == TrafficClaim::Fate::late;
+    const bool is_late = message.fate == MessageFate::late;
     return is_late || has_delay_of(run, uncertain[0], message) ? uncertain[0] : 0;
 }
 
@@ -116,15 +116,14 @@ std::optional<Statement> origin_of_repetition(const TraceQueries& run, const Rec
     const Record& arrival = run[run[*again].cause];
     if (arrival.kind != Kind::deliver || arrival.label != static_cast<std::uint8_t>(request))
         return {};
-    if (shows(TrafficClaim::Fate::repeated, arrival)) {
+    if (shows(MessageFate::repeated, arrival)) {
         Statement copy{arrival.seq};
         copy.add("The request for that entry was a duplicate of one that {0.node} had sent",
                  {run.cite(arrival.msg), run.cite(arrival.seq)});
-        return end_with_fault(run, {arrival.msg, arrival.seq, TrafficClaim::Fate::repeated}, copy);
+        return end_with_fault(run, {arrival.msg, arrival.seq, MessageFate::repeated}, copy);
     }
-    const Seq lost = run.last(
-        EventPattern{Kind::drop}.labeled(reply).where(&EventPattern::operation, call->op.value),
-        arrival.msg);
+    const Seq lost =
+        run.last(EventPattern{Kind::drop}.labeled(reply).of_operation(call->op), arrival.msg);
     if (lost < call->proposals.front()) return {};
     return Statement{lost}.add("{0.peer} had retried after a response of {0.node} was lost.",
                                {run.cite(lost)});
@@ -152,7 +151,7 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     if (run.last({Kind::deliver, arrival.node}, action) != arrival.seq) return {};
     const Record& sent = run[arrival.msg];
     const auto kind = static_cast<MessageKind>(arrival.label);
-    const bool is_copy = shows(TrafficClaim::Fate::repeated, arrival);
+    const bool is_copy = shows(MessageFate::repeated, arrival);
     const bool is_late = is_delayed(run, arrival);
     // The term of a pre-vote needn't be that of its sender.
     const bool is_outdated =
@@ -168,10 +167,10 @@ std::optional<Statement> unusual_input(const TraceQueries& run, Seq action) {
     const CitedFact flight = run.count(gets(arrival.node, kind), sent.seq, arrival.seq);
     if (is_copy) {
         statement.add(" was a duplicate of one that was sent {0.span} earlier", {flight});
-        end_with_fault(run, {sent.seq, arrival.seq, TrafficClaim::Fate::repeated}, statement);
+        end_with_fault(run, {sent.seq, arrival.seq, MessageFate::repeated}, statement);
     } else if (is_late) {
         statement.add(" arrived late, after {0.span}", {flight});
-        end_with_fault(run, {sent.seq, arrival.seq, TrafficClaim::Fate::late}, statement);
+        end_with_fault(run, {sent.seq, arrival.seq, MessageFate::late}, statement);
     } else if (is_reordered) {
         statement.add(" had been overtaken by a later message.");
     }

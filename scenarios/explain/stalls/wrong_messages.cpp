@@ -2,8 +2,8 @@
 #include <map>
 #include <utility>
 
-#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv::decisions {

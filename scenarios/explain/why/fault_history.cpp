@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/messages.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::scenarios {

@@ -1,13 +1,10 @@
 // An explanation names the first wrong decision with what the server knew, or what each one awaits.
 #include <gtest/gtest.h>
 
-#include <set>
-
 #include "scenarios/explain/builder/builder.hpp"
 #include "scenarios/explain/guest_log.hpp"
 #include "scenarios/explain/stalls/decisions.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "tests/scenarios/explain/changed_circumstances.hpp"
+#include "scenarios/explain/statements/verification.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 
@@ -165,20 +162,19 @@ TEST(ExplainedDecision, IsRefutedIfOneGroundChanges) {
     const kv::decisions::TraceQueries run(trace, index, findings);
     const kv::Statement decision = kv::decisions::missing_action(run).value();
     EXPECT_TRUE(is_confirmed(decision, trace));
-    for (std::size_t i = 0; i < decision.cited_facts.size(); ++i) {
+    for (std::size_t i = 0; i < decision.facts.size(); ++i) {
         kv::Statement altered = decision;
-        kv::CitedFact* ground = &altered.cited_facts[i];
+        kv::CitedFact* ground = &altered.facts[i];
         if (auto* cited = std::get_if<kv::CitedEvent>(ground)) ++cited->details.at(0).value;
-        if (auto* state = std::get_if<kv::KnowledgeClaim>(ground)) ++state->term.value;
+        if (auto* state = std::get_if<kv::CitedState>(ground)) ++state->term.value;
         if (auto* counted = std::get_if<kv::EventCount>(ground)) ++counted->count;
         EXPECT_FALSE(is_confirmed(altered, trace)) << i;
     }
-    const auto appends =
-        kv::decisions::sends(run[decision.seq].node, raft::MessageKind::append_entries);
+    const auto appends = kv::sends(run[decision.seq].node, raft::MessageKind::append_entries);
     for (const kv::CitedFact& wrong :
          {run.never(appends, 1), run.majority(appends, decision.seq, decision.seq),
           kv::CitedFact{kv::ExitMessage{"panic"}}})
-        EXPECT_FALSE(is_confirmed(kv::Statement{1, "", {wrong}}, trace));
+        EXPECT_FALSE(is_confirmed(kv::Statement(1).cite(wrong), trace));
 }
 
 TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
@@ -186,31 +182,6 @@ TEST(ExplainedWait, ShowsTheRoundTripThatRepeatsAndTheBeliefBehindIt) {
     EXPECT_PRED_FORMAT2(IsSubstring, "n3 refused in the end, because the log ended before",
                         run.text());
     EXPECT_PRED_FORMAT2(IsSubstring, "n3 had crashed since it sent it", cause_of(run));
-}
-
-TEST(ExplainedCircumstances, AreRefutedIfOneFieldChanges) {
-    const std::size_t first = kv::Claim{kv::ScenarioStepClaim{}}.index();
-    std::set<std::size_t> kinds;
-    for (const ExplainedRun& run : {ignored_sync(), run_of("ack_of_earlier_life"),
-                                    run_of("lease_from_answer"), run_of("learner_never_stands")}) {
-        kv::ClaimChecker checker(run.trace);
-        // No step tells a server's state, but statements cite it.
-        kv::TraceIndex index(run.trace);
-        const sim::Seq election = index.elections().back();
-        std::vector<kv::Step> steps = run.steps;
-        steps.push_back({{kv::knowledge_of(index, election, election)}, {}});
-        for (const kv::Step& step : steps) {
-            for (const kv::Claim& claim : step.claims) {
-                if (claim.index() < first) continue;
-                kinds.insert(claim.index());
-                const auto altered = std::visit([](const auto& c) { return changed(c); }, claim);
-                for (const kv::Claim& false_claim : altered)
-                    EXPECT_TRUE(checker.problem(false_claim).has_value())
-                        << kv::words_of(false_claim);
-            }
-        }
-    }
-    EXPECT_EQ(first + kinds.size(), std::variant_size_v<kv::Claim>);
 }
 
 TEST(GuestLog, HasTheLinesOfOneCallOnce) {

@@ -1,7 +1,7 @@
 // A failure begins with its loss, one sentence about its cause, and a few events.
 #include <gtest/gtest.h>
 
-#include "scenarios/explain/gist.hpp"
+#include "kv/cluster/observers/phrases.hpp"
 #include "scenarios/explain/guest_log.hpp"
 #include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
@@ -65,12 +65,11 @@ TEST(Gist, NamesTheLearnersThatConfirmedARead) {
 TEST(Gist, ClaimsNoWrongDecisionIfOnlyAPropertyIsBroken) {
     std::size_t properties = 0;
     for (const ExplainedRun& run : all_runs())
-        for (const kv::ViolationClaim& violation : claims_in<kv::ViolationClaim>(run)) {
-            if (violation.check != "election_safety") continue;
+        for (const kv::Statement& violation : statements_like(run, "\"election safety\"")) {
             ++properties;
             const kv::Explanation told = kv::checked({kv::Step{{violation}}}, run.trace);
             EXPECT_FALSE(told.is_decision) << run.name;
-            EXPECT_EQ(told.gist, kv::first_sentence_of(violation.sentence));
+            EXPECT_PRED_FORMAT2(IsSubstring, "\": " + told.gist, violation.text);
         }
     EXPECT_GE(properties, 1U);
 }

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <map>
+#include <regex>
 #include <set>
 
 #include "kv/cluster/observers/offline.hpp"
@@ -64,6 +65,15 @@ std::vector<std::reference_wrapper<const ExplainedRun>> all_runs() {
     std::vector<std::reference_wrapper<const ExplainedRun>> runs;
     for (const std::string& bug : bugs) runs.emplace_back(run_of(bug));
     return runs;
+}
+
+std::vector<kv::Statement> statements_like(const ExplainedRun& run, const std::string& pattern) {
+    const std::regex expression(pattern);
+    std::vector<kv::Statement> found;
+    for (const kv::Step& step : run.steps)
+        for (const kv::Statement& statement : step.statements)
+            if (std::regex_search(statement.text, expression)) found.push_back(statement);
+    return found;
 }
 
 }  // namespace whitewater::scenarios

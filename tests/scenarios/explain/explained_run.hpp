@@ -1,11 +1,9 @@
 // Runs of scenarios with their explanations.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
@@ -41,21 +39,7 @@ const ExplainedRun& run_of(const std::string& bug);
 // Returns run_of() each planted bug, sorted by name.
 std::vector<std::reference_wrapper<const ExplainedRun>> all_runs();
 
-// Returns all claims of one kind.
-template <class C>
-std::vector<C> claims_in(const ExplainedRun& run) {
-    std::vector<C> found;
-    for (const kv::Step& step : run.steps)
-        for (const kv::Claim& claim : step.claims)
-            if (const C* each = std::get_if<C>(&claim)) found.push_back(*each);
-    return found;
-}
-
-// Returns true if the explanation makes such a claim for which `condition` holds.
-template <class C, class Condition>
-bool has_claim(const ExplainedRun& run, Condition condition) {
-    const std::vector<C> claims = claims_in<C>(run);
-    return std::any_of(claims.begin(), claims.end(), condition);
-}
+// Returns the statements of the run's steps whose text has a match of the regular expression.
+std::vector<kv::Statement> statements_like(const ExplainedRun& run, const std::string& pattern);
 
 }  // namespace whitewater::scenarios

@@ -1,15 +1,14 @@
-// Explanations of runs with planted bugs: their text, and the claims that matter for each bug.
+// Explanations of runs with planted bugs: their text, and the statements that matter for each bug.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <regex>
+#include <set>
 #include <vector>
 
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/words.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
-#include "tests/scenarios/explain/changed_claims.hpp"
+#include "scenarios/explain/statements/verification.hpp"
 #include "tests/scenarios/explain/explained_run.hpp"
 #include "tests/scenarios/run/play.hpp"
 #include "tests/support/transcript.hpp"
@@ -40,11 +39,12 @@ bool has_voted(const Trace& trace, NodeId voter, NodeId candidate, std::uint64_t
     });
 }
 
-// Returns true if the explanation mentions such an event, with this index.
-bool has_event(const ExplainedRun& run, TraceKind kind, std::uint64_t index) {
-    return has_claim<kv::EventClaim>(run, [&](const kv::EventClaim& claim) {
-        return claim.record.kind == static_cast<sim::Kind>(kind) && claim.record.a == index;
-    });
+void expect_statement(const ExplainedRun& run, const std::string& pattern) {
+    EXPECT_FALSE(statements_like(run, pattern).empty()) << pattern << "\n" << run.text();
+}
+
+void expect_no_statement(const ExplainedRun& run, const std::string& pattern) {
+    EXPECT_TRUE(statements_like(run, pattern).empty()) << pattern << "\n" << run.text();
 }
 
 TEST(ExplanationsOfBugs, MatchTheTranscript) {
@@ -67,7 +67,7 @@ TEST(ExplanationsOfBugs, AreConfirmedByTheirTraces) {
 }
 
 // These two tests compare the text itself with the trace, because a sentence may say more than its
-// claim.
+// facts.
 TEST(ExplanationsOfBugs, NameOnlyServersThatVotedForTheLeader) {
     const std::string list = "((?:n[0-9]+(?:, | and )?)+)";
     const std::regex elected(
@@ -110,190 +110,152 @@ TEST(ExplanationsOfBugs, SayThatAServerVotedTwiceOnlyIfItDid) {
     EXPECT_GE(found, 1U);
 }
 
-void expect_in(const std::string& text, const std::string& words) {
-    EXPECT_NE(text.find(words), std::string::npos) << "missing: " << words << "\n" << text;
-}
-
 TEST(ExplanationsOfBugs, BlameTheCandidateThatMiscountedAMessage) {
-    const auto counted = [](raft::MessageKind kind, NodeId leader) {
-        return [=](const kv::ElectedClaim& claim) {
-            const std::vector<kv::Miscount>& miscounts = claim.ballots.miscounts;
-            return claim.leader == leader && miscounts.size() == 1 && miscounts[0].kind == kind;
-        };
-    };
-    const ExplainedRun& stale = run_of("count_stale_votes");
-    EXPECT_TRUE(has_claim<kv::ElectedClaim>(
-        stale, counted(raft::MessageKind::request_vote_reply, node(3))));
-    expect_in(stale.text(), "The mistake is n3's.");
-    const ExplainedRun& pre_vote = run_of("prevote_reply_as_vote");
-    EXPECT_TRUE(
-        has_claim<kv::ElectedClaim>(pre_vote, counted(raft::MessageKind::pre_vote_reply, node(1))));
-    expect_in(pre_vote.text(), "The mistake is n1's.");
+    expect_statement(run_of("count_stale_votes"), "'s reply of term .* The mistake is n3's");
+    expect_statement(run_of("prevote_reply_as_vote"), "'s pre-vote reply.* The mistake is n1's");
 }
 
 TEST(ExplanationsOfBugs, SayThatAVoteWasCountedTwice) {
-    EXPECT_TRUE(has_claim<kv::ElectedClaim>(run_of("double_count_votes"), [](const auto& claim) {
-        return claim.ballots.repeated == NodeSet::of(node(5));
-    }));
+    expect_statement(run_of("double_count_votes"), "counted the vote of n5 more than once");
 }
 
-// A miscounted message doesn't make its sender a voter.
-TEST(ExplanationsOfBugs, AreRefutedIfTheyCallTheSenderOfAMiscountedMessageAVoter) {
-    std::size_t found = 0;
-    for (const ExplainedRun& run : all_runs()) {
-        for (kv::ElectedClaim claim : claims_in<kv::ElectedClaim>(run)) {
-            if (claim.ballots.miscounts.empty()) continue;
-            ++found;
-            for (const kv::Miscount& miscount : claim.ballots.miscounts)
-                claim.ballots.votes.insert(miscount.voter);
-            EXPECT_TRUE(kv::ClaimChecker(run.trace).problem(kv::Claim{claim}).has_value());
-            claim.ballots.miscounts.clear();
-            EXPECT_TRUE(kv::ClaimChecker(run.trace).problem(kv::Claim{claim}).has_value());
+// Returns copies of the fact, each of which is false in another way.
+std::vector<kv::CitedFact> falsified(const kv::CitedEvent& cited) {
+    std::vector<kv::CitedEvent> changed(4, cited);
+    ++changed[0].record.term;
+    changed[1].text += "?";
+    changed[2].details.push_back({});
+    changed[3].pattern = kv::EventPattern{cited.record.kind}.in_term(cited.record.term + 1);
+    return {changed.begin(), changed.end()};
+}
+
+std::vector<kv::CitedFact> falsified(const kv::EventCount& counted) {
+    std::vector<kv::EventCount> changed(2, counted);
+    changed[0].count += counted.bound == kv::EventCount::Bound::at_least ? 1'000'000 : 1;
+    changed[1].span = Duration{-1};
+    return {changed.begin(), changed.end()};
+}
+
+std::vector<kv::CitedFact> falsified(const kv::CitedState& state) {
+    std::vector<kv::CitedState> changed(6, state);
+    changed[0].role = state.role == raft::Role::leader ? raft::Role::follower : raft::Role::leader;
+    ++changed[1].term.value;
+    ++changed[2].vote.value;
+    ++changed[3].last.value;
+    ++changed[4].durable.value;
+    ++changed[5].committed.value;
+    return {changed.begin(), changed.end()};
+}
+
+std::vector<kv::CitedFact> falsified(const kv::EntryCopy& copy) {
+    using enum kv::EntryCopy::Presence;
+    std::vector<kv::EntryCopy> changed(2, copy);
+    changed[0].presence = copy.presence == absent ? in_log : absent;
+    changed[1].presence = copy.presence == durable ? not_durable : durable;
+    if (copy.presence == in_log) changed.pop_back();
+    return {changed.begin(), changed.end()};
+}
+
+std::vector<kv::CitedFact> falsified(const kv::ExitMessage& words) {
+    return {kv::ExitMessage{words.text + "?"}};
+}
+
+TEST(ExplanationsOfBugs, AreRefutedIfOneFactChanges) {
+    std::set<std::size_t> kinds;
+    const auto expect_refuted = [&](const ExplainedRun& run, const kv::Statement& statement) {
+        for (const kv::CitedFact& fact : statement.facts) {
+            kinds.insert(fact.index());
+            for (const kv::CitedFact& wrong :
+                 std::visit([](const auto& cited) { return falsified(cited); }, fact))
+                EXPECT_FALSE(is_confirmed(kv::Statement(statement).cite(wrong), run.trace))
+                    << run.name << ": " << statement.text;
         }
-    }
-    EXPECT_GE(found, 2U);
+    };
+    for (const char* bug : {"fig8_commit_old_term", "ack_before_fsync", "lease_from_answer",
+                            "forget_vote_on_restart", "ack_of_earlier_life"})
+        for (const kv::Statement& statement : statements_like(run_of(bug), "."))
+            expect_refuted(run_of(bug), statement);
+    EXPECT_EQ(kinds.size(), 4U);  // only a panic has an ExitMessage
 }
 
-// Changes each field of each claim of this kind in turn. Returns the number of such claims.
-template <class C>
-std::size_t expect_refuted_if_changed(const ExplainedRun& run) {
-    kv::ClaimChecker checker(run.trace);
-    const std::vector<C> claims = claims_in<C>(run);
-    for (const C& claim : claims)
-        for (const kv::Claim& altered : kv::changed(claim))
-            EXPECT_TRUE(checker.problem(altered).has_value())
-                << run.name << ": " << kv::words_of(altered);
-    return claims.size();
-}
-
-TEST(ExplanationsOfBugs, AreRefutedIfOneFieldChanges) {
-    std::size_t forgotten = 0;
-    std::size_t torn = 0;
-    std::size_t triggers = 0;
-    std::size_t missing = 0;
-    for (const ExplainedRun& run : all_runs()) {
-        forgotten += expect_refuted_if_changed<kv::ForgottenStateClaim>(run);
-        torn += expect_refuted_if_changed<kv::TornRecordClaim>(run);
-        triggers += expect_refuted_if_changed<kv::TriggerClaim>(run);
-        missing += expect_refuted_if_changed<kv::MissingEntryClaim>(run);
-    }
-    EXPECT_GE(forgotten, 2U);
-    EXPECT_GE(torn, 1U);
-    EXPECT_GE(triggers, 5U);
-    EXPECT_GE(missing, 1U);
+TEST(ExplanationsOfBugs, AreRefutedByATraceWithoutTheVotesThatTheyName) {
+    const ExplainedRun& run = run_of("forget_vote_on_restart");
+    Trace without_votes = run.trace;
+    for (Record& event : without_votes.records)
+        if (has_kind(event, TraceKind::vote_sent)) ++event.term;
+    expect_statement(run, "with the votes of");
+    for (const kv::Statement& election : statements_like(run, "with the votes of"))
+        EXPECT_FALSE(is_confirmed(election, without_votes)) << election.text;
 }
 
 TEST(ExplanationsOfBugs, SayWhatARestartedServerForgot) {
-    EXPECT_TRUE(has_claim<kv::ForgottenStateClaim>(
-        run_of("forget_vote_on_restart"),
-        [](const auto& claim) { return claim.term == claim.durable_term; }));
-    EXPECT_TRUE(has_claim<kv::ForgottenStateClaim>(
-        run_of("forget_term_on_restart"),
-        [](const auto& claim) { return claim.term < claim.durable_term; }));
-    EXPECT_TRUE(claims_in<kv::ForgottenStateClaim>(run_of("vote_before_persist")).empty());
-    EXPECT_EQ(claims_in<kv::TornRecordClaim>(run_of("torn_tail_accepted")).size(), 1U);
+    expect_statement(run_of("forget_vote_on_restart"), "as durable, so n. forgot its vote");
+    expect_statement(run_of("forget_term_on_restart"), "as durable, so n. forgot that term");
+    expect_no_statement(run_of("vote_before_persist"), "as durable, so");
+    expect_statement(run_of("torn_tail_accepted"), "accepted a torn record as complete");
 }
 
 TEST(ExplanationsOfBugs, SayWhichTermASteppingDownLeaderHadLed) {
-    EXPECT_TRUE(has_claim<kv::BeliefClaim>(run_of("rollback_on_stepdown"), [](const auto& claim) {
-        return claim.led == raft::Term{1} && claim.term == raft::Term{3};
-    }));
+    expect_statement(run_of("rollback_on_stepdown"), "leader of term 1, .* learned of term 3");
 }
 
 TEST(ExplanationsOfBugs, CountAcknowledgedWritesThatNoServerKept) {
-    const auto lost = [](const ExplainedRun& run) {
-        return claims_in<kv::UnnoticedClaim>(run).at(0).lost_writes;
-    };
-    EXPECT_GT(lost(run_of("vote_term_and_index")), 1U);
-    EXPECT_EQ(lost(run_of("forget_vote_on_restart")), 0U);
+    expect_statement(run_of("vote_term_and_index"), "The same is true of [0-9]+ write");
+    expect_statement(run_of("forget_vote_on_restart"), "No client received a wrong answer");
 }
 
 TEST(ExplanationsOfBugs, NameTheActionThatViolatedARule) {
-    const auto triggered_by = [](raft::MessageKind kind) {
-        return [kind](const kv::TriggerClaim& claim) { return claim.kind == kind; };
-    };
-    const ExplainedRun& regress = run_of("commit_regress");
-    EXPECT_TRUE(has_event(regress, TraceKind::committed, 111));
-    EXPECT_TRUE(
-        has_claim<kv::TriggerClaim>(regress, triggered_by(raft::MessageKind::append_entries)));
-    EXPECT_TRUE(has_claim<kv::TriggerClaim>(
-        run_of("match_not_monotonic"), [](const auto& claim) { return claim.overtaken_by != 0; }));
-    const ExplainedRun& aba = run_of("async_append_aba");
-    EXPECT_TRUE(has_event(aba, TraceKind::truncated, 93));
-    EXPECT_TRUE(has_claim<kv::CopiesClaim>(
-        aba, [](const auto& claim) { return claim.unsynced == NodeSet::of(node(1)); }));
-    EXPECT_TRUE(has_claim<kv::EventClaim>(run_of("session_outside_state"), [](const auto& claim) {
-        return claim.record.kind == static_cast<sim::Kind>(TraceKind::applied) &&
-               claim.record.label == static_cast<std::uint8_t>(kv::Effect::duplicate);
-    }));
+    expect_statement(run_of("commit_regress"), "advanced its commit index to 111");
+    expect_statement(run_of("commit_regress"), "just received a message from n. .append entries,");
+    expect_statement(run_of("match_not_monotonic"), "had overtaken it");
+    expect_statement(run_of("async_append_aba"), "truncated its log from entry 93 on");
+    expect_statement(run_of("async_append_aba"), " n1 had written it but not synced it");
+    expect_statement(run_of("session_outside_state"), "skipped .* as a retry of an operation");
 }
 
 TEST(ExplanationsOfBugs, FollowOneEntry) {
-    EXPECT_EQ(claims_in<kv::MissingEntryClaim>(run_of("single_node_commit_before_persist")).size(),
+    EXPECT_EQ(statements_like(run_of("single_node_commit_before_persist"), "also lacked").size(),
               1U);
     EXPECT_EQ(run_of("apply_before_commit").text().find("entry 71 (term 1)"), std::string::npos);
 }
 
 // A put that is executed again restores an overwritten value, which explains the wrong answer.
 TEST(ExplanationsOfBugs, SayThatARetryWasExecutedAgain) {
-    std::size_t repeated = 0;
     for (const std::uint64_t seed : {std::uint64_t{4}, std::uint64_t{1}}) {
         const ExplainedRun run = explained("no_dedup", seed);
         EXPECT_TRUE(run.explanation.refuted.empty());
-        EXPECT_TRUE(has_claim<kv::RepeatedExecutionClaim>(
-            run, [](const auto& claim) { return claim.between != 0; }));
-        repeated += expect_refuted_if_changed<kv::RepeatedExecutionClaim>(run);
+        expect_statement(run, "took effect again .*, followed by");
     }
-    EXPECT_GE(repeated, 2U);
 }
 
 // The retry explains the second execution: the client never got the answer to the first request.
 TEST(ExplanationsOfBugs, SayWhyTheClientSentItsRequestAgain) {
-    const ExplainedRun& run = run_of("no_dedup");
-    EXPECT_TRUE(has_claim<kv::RetryClaim>(run, [](const auto& claim) { return claim.lost != 0; }));
-    EXPECT_GE(expect_refuted_if_changed<kv::RetryClaim>(run), 1U);
-    expect_in(run.text(), "had not answered");
+    expect_statement(run_of("no_dedup"), "had not answered .*'s answer had been lost");
 }
 
 // Figure 8 of the Raft paper.
 TEST(ExplanationsOfBugs, SayWhoCouldOverwriteACommittedEntryOfAnEarlierTerm) {
-    const ExplainedRun& run = run_of("fig8_commit_old_term");
-    EXPECT_TRUE(has_claim<kv::OldTermCommitClaim>(run, [&](const auto& claim) {
-        return has_claim<kv::ElectedClaim>(
-            run, [&](const auto& elected) { return elected.leader == claim.rival; });
-    }));
-    EXPECT_GE(expect_refuted_if_changed<kv::OldTermCommitClaim>(run), 1U);
-    expect_in(run.text(), "could still win an election and overwrite entry");
+    const std::string text = run_of("fig8_commit_old_term").text();
+    std::smatch rival;
+    ASSERT_TRUE(std::regex_search(text, rival, std::regex("So (n.) could still win an election")));
+    expect_statement(run_of("fig8_commit_old_term"), rival.str(1) + " became leader");
 }
 
 TEST(ExplanationsOfBugs, SayThatANewLeaderHadCommittedNothingYet) {
-    const ExplainedRun run = explained("readindex_before_own_term", 2);
-    EXPECT_EQ(expect_refuted_if_changed<kv::NoCommitInTermClaim>(run), 1U);
+    expect_statement(explained("readindex_before_own_term", 2),
+                     "not committed an entry of its own");
 }
 
 TEST(ExplanationsOfBugs, NameMiscountedAndDuplicateMessages) {
-    const ExplainedRun stale = explained("count_stale_votes", 1);
-    EXPECT_TRUE(has_claim<kv::TriggerClaim>(stale, [](const auto& claim) {
-        return claim.kind == raft::MessageKind::request_vote_reply &&
-               claim.term == raft::Term{16} && claim.from == node(2);
-    }));
-    const ExplainedRun duplicate = explained("truncate_on_stale_ae", 1);
-    EXPECT_TRUE(has_claim<kv::TriggerClaim>(
-        duplicate, [](const auto& claim) { return claim.first_arrival != 0; }));
-    EXPECT_GE(expect_refuted_if_changed<kv::TriggerClaim>(duplicate), 1U);
+    expect_statement(explained("count_stale_votes", 1), "from n2 .request vote reply, term 16");
+    expect_statement(explained("truncate_on_stale_ae", 1), "It was a duplicate");
 }
 
 TEST(ExplanationsOfBugs, SayWhoReliedOnTheEntryThatAViolationNames) {
     const ExplainedRun run = explained("ack_before_fsync", 2);
-    const auto entry = [](std::uint64_t index, std::uint64_t term) {
-        return raft::EntryId{raft::Term{term}, raft::Index{index}};
-    };
-    EXPECT_TRUE(has_claim<kv::CopiesClaim>(
-        run, [&](const auto& claim) { return claim.entry == entry(266, 8); }));
-    for (const NodeId server : {node(2), node(3)})
-        EXPECT_TRUE(has_claim<kv::LostEntryClaim>(run, [&](const auto& claim) {
-            return claim.node == server && claim.entry == entry(403, 18);
-        }));
+    expect_statement(run, "Entry 266 .term 8. was durable");
+    expect_statement(run, "n2 lost entry 403 .term 18");
+    expect_statement(run, "n3 lost entry 403 .term 18");
 }
 
 TEST(ExplanationsOfBugs, DoNotCallAnEntryLostThatMayBeOnTheDiskOfAStoppedServer) {
@@ -313,11 +275,7 @@ TEST(ExplanationsOfBugs, DoNotCallAnEntryLostThatMayBeOnTheDiskOfAStoppedServer)
 // The other votes were in flight, so the recount of votes found a majority.
 TEST(ExplanationsOfBugs, SayWhyAnEarlierElectionWithoutAMajorityWasNotReported) {
     const ExplainedRun run = explained("half_is_a_quorum", 1);
-    EXPECT_TRUE(has_claim<kv::ElectedClaim>(run, [](const kv::ElectedClaim& claim) {
-        return claim.is_before_all_findings && claim.ballots.votes.size() == 2 &&
-               claim.ballots.uncounted.size() == 2;
-    }));
-    expect_in(run.text(), "no check reported this election");
+    expect_statement(run, "Including those votes, 4 servers .* no check reported this election");
     EXPECT_TRUE(run.explanation.refuted.empty());
 }
 
@@ -329,16 +287,14 @@ TEST(ExplanationsOfFailures, SayThatTheLoadWasScheduledToRunLongerThanTheWait) {
     const ExplainedRun made = explained(scenario, 1);
     ASSERT_EQ(made.explanation.sentences.size(), 1U) << made.text();
     EXPECT_TRUE(made.explanation.refuted.empty());
-    expect_in(made.text(), "The load was scheduled to run until 6.000s");
-    EXPECT_EQ(expect_refuted_if_changed<kv::UnfinishedLoadClaim>(made), 1U);
-    EXPECT_EQ(expect_refuted_if_changed<kv::VerdictClaim>(made), 1U);
+    expect_statement(made, "The load was scheduled to run until 6.000s");
 }
 
 // The roles of servers matter only for violations about leaders.
 TEST(ExplanationsOfBugs, OmitRolesIfTheLogsDiffer) {
     for (const char* name : {"torn_tail_accepted", "session_outside_state", "prev_term_unchecked"})
-        EXPECT_TRUE(claims_in<kv::BeliefClaim>(run_of(name)).empty()) << name;
-    EXPECT_TRUE(claims_in<kv::FateClaim>(run_of("torn_tail_accepted")).empty());
+        expect_no_statement(run_of(name), "believed it was|was stepping down|was a .* in term");
+    expect_no_statement(run_of("torn_tail_accepted"), "took effect|taken effect");
 }
 
 }  // namespace

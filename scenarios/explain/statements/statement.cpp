@@ -1,5 +1,5 @@
-// Matches events against patterns, and fills in the templates of sentences that blame a server.
-#include "scenarios/explain/claims/statement.hpp"
+// Fills in the templates of statements from the facts that they cite.
+#include "scenarios/explain/statements/statement.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 
 #include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
-#include "scenarios/explain/claims/messages.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {
@@ -50,25 +50,42 @@ std::string vote_phrase(const sim::Record& message, sim::Details details) {
 }
 
 std::string field_of(const CitedEvent& cited, std::string_view field) {
-    const sim::Record& event = cited.event.record;
+    const sim::Record& event = cited.record;
     if (field == "node") return name_of(event.node);
     if (field == "peer") return name_of(event.peer);
     if (field == "index") return std::to_string(event.a);
     if (field == "term") return raft::term_text({event.term});
+    if (field == "entry") return name({raft::Term{event.term}, raft::Index{event.a}});
+    if (field == "operation") return operation_text(event.node, cited.request);
     if (field == "time") return to_text(event.time);
-    if (field == "text") return '"' + cited.event.text + '"';
-    if (field == "request") return quoted_request(cited.event.request);
+    if (field == "text") return '"' + cited.text + '"';
+    if (field == "request") return quoted_request(cited.request);
     CHECK(field == "message");
     return message_phrase(cited);
 }
 
+// Describes a log: "held entries 1 to 3 (term 1) and 4 (term 2)".
+std::string log_phrase(const std::vector<CitedState::Run>& log) {
+    if (log.empty()) return "was empty";
+    std::vector<std::string> runs;
+    for (const auto& [first, last] : log) {
+        const std::string from = first == last.index ? "" : fmt::format("{} to ", first.value);
+        runs.push_back(fmt::format("{}{} (term {})", from, last.index.value, last.term));
+    }
+    return fmt::format("{} {} {}", log.front().first.value == 1 ? "held" : "ended with",
+                       log.front().first == log.back().last.index ? "entry" : "entries",
+                       joined(runs));
+}
+
 // Returns the text for a placeholder, such as "{1.role}", that refers to a server's state.
-std::string field_of(const KnowledgeClaim& state, std::string_view field) {
+std::string field_of(const CitedState& state, std::string_view field) {
     if (field == "node") return name_of(state.node);
+    if (field == "term") return raft::term_text(state.term);
+    if (field == "durable") return std::to_string(state.durable.value);
     if (field == "commit") return std::to_string(state.committed.value);
     if (field == "log")
-        return log_phrase(state.log) +
-               (state.snapshot.value == 0 ? "" : ", counting those in its snapshot");
+        return log_phrase(state.log.value()) +
+               (state.has_snapshot ? ", counting those in its snapshot" : "");
     // Templates are literals in our own code, so an unknown field is a bug, and not bad input.
     CHECK(field == "role");
     if (state.role == raft::Role::leader) return fmt::format("the leader of term {}", state.term);
@@ -83,84 +100,92 @@ std::string field_of(const EventCount& counted, std::string_view field) {
     if (field == "node") return name_of(counted.pattern.node);
     if (field == "peer") return name_of(counted.pattern.peer);
     if (field == "index") return std::to_string(counted.pattern.min_index);
-    if (field == "span") return span_text(counted.span);
-    if (field == "servers") return list_of(counted.peers | NodeSet::of(counted.pattern.node));
+    if (field == "span") return span_text(counted.span.value());
+    if (field == "servers")
+        return list_of(counted.peers.value() | NodeSet::of(counted.pattern.node));
     CHECK(field == "times");
     return counted.count == 1 ? "once" : fmt::format("{} times", counted.count);
+}
+
+std::string field_of(const EntryCopy& copy, std::string_view field) {
+    return field == "node" ? name_of(copy.node) : name(copy.entry);
 }
 
 std::string field_of(const ExitMessage& words, std::string_view /*field*/) {
     return '"' + words.text + '"';
 }
 
+// Replaces each placeholder, such as "{1.node}", by that field of the fact with that digit.
+std::string filled_from(std::span<const CitedFact> facts, std::string_view form) {
+    std::string text;
+    for (std::size_t open = form.find('{'); open != std::string_view::npos; open = form.find('{')) {
+        const std::size_t close = form.find('}', open);
+        // Three characters precede the field: the brace, the digit, and the dot.
+        const std::string_view field = form.substr(open + 3, close - open - 3);
+        const auto number = static_cast<std::size_t>(form[open + 1] - '0');
+        CHECK(number < facts.size());
+        text += form.substr(0, open);
+        text += std::visit([&](const auto& fact) { return field_of(fact, field); }, facts[number]);
+        form.remove_prefix(close + 1);
+    }
+    return text.append(form);
+}
+
 }  // namespace
 
-EventPattern EventPattern::where(std::uint64_t EventPattern::*field, std::uint64_t value) const {
-    EventPattern narrower = *this;
-    narrower.*field = value;
-    return narrower;
+Statement::Statement() = default;
+Statement::Statement(sim::Seq event, Topic its_topic) : seq(event), topic(its_topic) {}
+Statement::Statement(const Statement&) = default;
+Statement::Statement(Statement&&) noexcept = default;
+Statement& Statement::operator=(const Statement&) = default;
+Statement& Statement::operator=(Statement&&) noexcept = default;
+Statement::~Statement() = default;
+
+Statement& Statement::add(const char* form, std::initializer_list<CitedFact> its_facts) {
+    for (const CitedFact& fact : its_facts) cite(fact);
+    return say(filled_from(its_facts, form));
 }
 
-EventPattern EventPattern::with(NodeId other) const {
-    EventPattern narrower = *this;
-    narrower.peer = other;
-    return narrower;
-}
-
-EventPattern EventPattern::with_answer(Answer required) const {
-    EventPattern narrower = *this;
-    narrower.answer = required;
-    return narrower;
-}
-
-EventPattern EventPattern::in_term(std::uint64_t term) const {
-    return where(&EventPattern::min_term, term).where(&EventPattern::max_term, term);
-}
-
-EventPattern EventPattern::index_at_least(std::uint64_t index) const {
-    return where(&EventPattern::min_index, index);
-}
-
-// Returns true if the event meets every condition of this pattern. Conditions on a message's
-// contents are looked up in the details of its `send` event.
-bool EventPattern::matches(const sim::Trace& trace, const sim::Record& event) const {
-    if (event.kind != kind || (node != nobody && event.node != node)) return false;
-    if (peer != nobody && event.peer != peer) return false;
-    constexpr unsigned label_bits = 64;
-    const bool has_label = event.label < label_bits && (labels >> event.label & 1U) != 0;
-    // `labels` has one bit for each label that matches. Without any bit, all labels match.
-    if (labels != 0 && !has_label) return false;
-    if (operation != 0 && event.op.value != operation) return false;
-    if (event.a < min_index || event.term < min_term || event.term > max_term) return false;
-    const sim::Details details = trace.details_of(event.msg);
-    // A fetch, with which a follower pulls entries, says neither yes nor no. But one that names an
-    // entry of the leader's own term counts as a yes, because the leader has all of those.
-    const bool has_answer =
-        details.find(TraceDetail::outcome) || last_term_of_fetch(event, details) == event.term;
-    if (answer != Answer::any && (!has_answer || is_refusal(details) != (answer == Answer::no)))
-        return false;
-    return details.find(TraceDetail::commit).value_or(0) >= min_commit &&
-           details.find(TraceDetail::prev_index).value_or(0) < previous_below;
-}
-
-// Appends the template `more`, and renumbers its placeholders. After two earlier pieces of
-// evidence, "{0.node}" becomes "{2.node}". A number stays one character, so 10 is ':', which
-// follows '9' in ASCII.
-Statement& Statement::add(const char* more, std::initializer_list<CitedFact> its_facts) {
-    const int shift = static_cast<int>(cited_facts.size());
-    for (const char c : std::string_view(more)) {
-        const bool is_fact_number = form.ends_with('{');
-        form += is_fact_number ? static_cast<char>(c + shift) : c;
-    }
-    for (const CitedFact& fact : its_facts) cited_facts.push_back(fact);
+Statement& Statement::say(std::string_view words) {
+    text += words;
     return *this;
+}
+
+Statement& Statement::cite(CitedFact fact) {
+    facts.push_back(std::move(fact));
+    return *this;
+}
+
+Statement& Statement::about(sim::Seq event) {
+    seq = event;
+    return *this;
+}
+
+Statement& Statement::with_rule(const char* its_rule) {
+    rule = its_rule;
+    return *this;
+}
+
+Statement& Statement::with_summary(const char* form) {
+    gist = filled_from(facts, form);
+    return *this;
+}
+
+std::vector<sim::Seq> Statement::events() const {
+    std::vector<sim::Seq> events{seq};
+    for (const CitedFact& fact : facts) {
+        const auto* cited = std::get_if<CitedEvent>(&fact);
+        if (cited != nullptr && std::count(events.begin(), events.end(), cited->record.seq) == 0)
+            events.push_back(cited->record.seq);
+    }
+    return events;
 }
 
 // Returns a noun phrase for the cited message, such as "a snapshot up to entry 7", for use in a
 // sentence that blames a server. An unknown kind of message is quoted in its Raft's own words.
 std::string message_phrase(const CitedEvent& message) {
     using enum raft::MessageKind;
-    const sim::Record& event = message.event.record;
+    const sim::Record& event = message.record;
     const sim::Details details{std::span(message.details)};
     const auto kind = static_cast<raft::MessageKind>(event.label);
     // The first four kinds are the requests for votes and pre-votes, and their replies.
@@ -168,8 +193,8 @@ std::string message_phrase(const CitedEvent& message) {
     if (kind == append_entries) return append_phrase(event.a, details);
     if (kind == install_snapshot) return fmt::format("a snapshot up to entry {}", event.a);
     if (kind == request)
-        return (is_final_label(message.event.request) ? "" : "the request ") +
-               quoted_request(message.event.request);
+        return (is_final_label(message.request) ? "" : "the request ") +
+               quoted_request(message.request);
     // A fetch has the kind append_entries_reply, so it must be recognized before the real replies.
     if (const auto term = last_term_of_fetch(event, details))
         return event.a == 0
@@ -182,37 +207,6 @@ std::string message_phrase(const CitedEvent& message) {
     }
     return fmt::format("the message \"{}\"", message.words.empty() ? spaced(raft::name_of(kind))
                                                                    : shortened(message.words));
-}
-
-// Returns the statement's text, followed by its rule. Each placeholder, such as "{1.node}", is
-// replaced by that field of the cited fact with that number.
-std::string words_of(const Statement& statement) {
-    std::string text;
-    std::string_view rest = statement.form;
-    for (std::size_t open = rest.find('{'); open != std::string_view::npos; open = rest.find('{')) {
-        const std::size_t close = rest.find('}', open);
-        // Three characters precede the field: the brace, the number, and the dot. Statement::add()
-        // keeps each number to one character.
-        const std::string_view field = rest.substr(open + 3, close - open - 3);
-        text += rest.substr(0, open);
-        const auto fact_number = static_cast<std::size_t>(rest[open + 1] - '0');
-        text += std::visit([&](const auto& fact) { return field_of(fact, field); },
-                           statement.cited_facts.at(fact_number));
-        rest.remove_prefix(close + 1);
-    }
-    text.append(rest);
-    return statement.rule.empty() ? text : text + " " + statement.rule;
-}
-
-std::vector<sim::Seq> events_in(const Statement& statement) {
-    std::vector<sim::Seq> events{statement.seq};
-    for (const CitedFact& fact : statement.cited_facts) {
-        const auto* cited = std::get_if<CitedEvent>(&fact);
-        if (cited == nullptr) continue;
-        const sim::Seq seq = cited->event.record.seq;
-        if (std::find(events.begin(), events.end(), seq) == events.end()) events.push_back(seq);
-    }
-    return events;
 }
 
 }  // namespace whitewater::kv

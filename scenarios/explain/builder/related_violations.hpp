@@ -1,5 +1,4 @@
-// Chooses the violations that an explanation is about. Its builder and its checker must agree on
-// those, because a claim may call one of them the first.
+// Chooses the violations that an explanation is about.
 #pragma once
 
 #include "raft/invariants/safety/findings.hpp"

@@ -5,29 +5,32 @@
 
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
-#include "scenarios/explain/claims/claim.hpp"
 #include "sim/faults/fault.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace whitewater::kv {
 
+// A network fault's effect on a message.
+enum class MessageFate : std::uint8_t { lost, late, repeated };
+
 // Returns whether the fault loses, delays, or duplicates messages; nullopt for any other fault.
-constexpr std::optional<TrafficClaim::Fate> effect_on_messages(const FaultRow& fault) {
+constexpr std::optional<MessageFate> effect_on_messages(const FaultRow& fault) {
     const std::string_view label = fault.label;
-    if (label == "partition" || label == "cut" || label == "drop") return TrafficClaim::Fate::lost;
-    if (label == "slow" || label == "delay" || label == "hold") return TrafficClaim::Fate::late;
-    if (label == "duplicate") return TrafficClaim::Fate::repeated;
+    if (label == "partition" || label == "cut" || label == "drop") return MessageFate::lost;
+    if (label == "slow" || label == "delay" || label == "hold") return MessageFate::late;
+    if (label == "duplicate") return MessageFate::repeated;
     return std::nullopt;
 }
 
 // Returns true if the event shows this effect on a message: a drop for `lost`, the first arrival
 // for `late`, or a further arrival for `repeated`.
-constexpr bool shows(TrafficClaim::Fate fate, const sim::Record& event) {
+constexpr bool shows(MessageFate fate, const sim::Record& event) {
     if (event.msg == 0) return false;
-    if (fate == TrafficClaim::Fate::lost)
+    if (fate == MessageFate::lost)
         return event.kind == sim::Kind::drop &&
                (event.b == static_cast<std::uint64_t>(sim::DropCause::cut) ||
                 event.b == static_cast<std::uint64_t>(sim::DropCause::rule));
-    return event.kind == sim::Kind::deliver && (event.b != 0) == (fate != TrafficClaim::Fate::late);
+    return event.kind == sim::Kind::deliver && (event.b != 0) == (fate != MessageFate::late);
 }
 
 // Returns the event that sent the answer behind a client's result, or else the result itself. n2
@@ -103,13 +106,6 @@ inline bool is_refusal(sim::Details reply) {
     using enum MessageOutcome;
     const auto outcome = static_cast<MessageOutcome>(reply.find(TraceDetail::outcome).value_or(0));
     return outcome == refused || outcome == rejected || outcome == busy || outcome == expired;
-}
-
-// Returns whether the reply with these details grants, refuses, or doesn't say.
-inline WaitClaim::Answer::Fate outcome_of_reply(sim::Details reply) {
-    using enum WaitClaim::Answer::Fate;
-    if (!reply.find(TraceDetail::outcome)) return answered;
-    return is_refusal(reply) ? refused : granted;
 }
 
 }  // namespace whitewater::kv

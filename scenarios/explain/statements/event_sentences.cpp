@@ -1,4 +1,6 @@
 // A sentence for each kind of event that an explanation can mention.
+#include "scenarios/explain/statements/event_sentences.hpp"
+
 #include <fmt/format.h>
 
 #include <utility>
@@ -6,7 +8,6 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/sentences.hpp"
 #include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
@@ -87,8 +88,8 @@ constexpr std::pair<TraceKind, const char*> event_forms[] = {
 };
 
 // Returns the form for an event of the program. Some kinds have another one for a special case.
-const char* form_of(const EventClaim& claim) {
-    const Record& record = claim.record;
+const char* form_of(const CitedEvent& event) {
+    const Record& record = event.record;
     const auto kind = static_cast<TraceKind>(record.kind);
     if (record.kind == sim::Kind::file_error)
         return "{node}'s save failed, because it could not write to its {text} file.";
@@ -96,7 +97,7 @@ const char* form_of(const EventClaim& claim) {
         return "{node}'s save failed, because it could not sync its disk.";
     if (kind == TraceKind::result)
         return form_in(result_forms, static_cast<ResultWord>(record.label), "{operation} ended.");
-    if (kind == TraceKind::applied && claim.request.empty())
+    if (kind == TraceKind::applied && event.request.empty())
         return "{node} applied {entry}, which holds no command.";
     if (kind == TraceKind::applied)
         return form_in(applied_forms, static_cast<Effect>(record.label),
@@ -118,21 +119,21 @@ const char* form_of(const EventClaim& claim) {
     return form_in(event_forms, kind, "Event {seq} happened on {node}.");
 }
 
-std::string filled_in(const char* form, const EventClaim& claim) {
-    const Record& record = claim.record;
+std::string filled_in(const char* form, const CitedEvent& event) {
+    const Record& record = event.record;
     const std::string node = name_of(record.node);
     const std::string server = record.peer == nobody ? "a server" : name_of(record.peer);
-    const std::string request = quoted_request(claim.request);
-    const auto write = is_final_label(claim.request) ? final_write_of(claim.text) : std::nullopt;
-    const std::string value = write ? "the value of " + *write : '"' + shortened(claim.text) + '"';
+    const std::string request = quoted_request(event.request);
+    const auto write = is_final_label(event.request) ? final_write_of(event.text) : std::nullopt;
+    const std::string value = write ? "the value of " + *write : '"' + shortened(event.text) + '"';
     const std::string entry = name({raft::Term{record.term}, raft::Index{record.a}});
     return fmt::format(
         fmt::runtime(form), fmt::arg("node", node), fmt::arg("server", server),
         fmt::arg("peer", record.peer == record.node ? "itself" : name_of(record.peer)),
         fmt::arg("request", request), fmt::arg("entry", entry), fmt::arg("seq", record.seq),
         fmt::arg("answer", node + " received " + server + "'s answer to " + request),
-        fmt::arg("text", claim.text), fmt::arg("value", value),
-        fmt::arg("operation", operation_text(record.node, claim.request)),
+        fmt::arg("text", event.text), fmt::arg("value", value),
+        fmt::arg("operation", operation_text(record.node, event.request)),
         fmt::arg("term", raft::Term{record.term}), fmt::arg("index", record.a),
         fmt::arg("role", spaced(raft::name_of(static_cast<raft::Role>(record.label)))));
 }
@@ -197,22 +198,22 @@ std::string restart_sentence(NodeSet nodes, const Record& recovered) {
                        raft::Term{recovered.term}, vote, log);
 }
 
-std::string sentence_after(const ScenarioStepClaim& step, const EventClaim& claim) {
-    const Record& record = claim.record;
-    const bool is_said = step.text.starts_with(claim.text);
+std::string sentence_after(const CitedEvent& step, const CitedEvent& event) {
+    const Record& record = event.record;
+    const bool is_said = step.text.starts_with(event.text);
     if (has_kind(record, TraceKind::invoke))
         return fmt::format("{} began to send it to the servers.", name_of(record.node));
-    if (is_planned_restart(record)) return sentence(claim);
+    if (is_planned_restart(record)) return sentence_about(event);
     if (has_kind(record, TraceKind::requested) && is_said &&
         RequestKind{record.label} != RequestKind::operation)
         return "The administrator began to ask the leader for it.";
-    if (record.kind != Kind::fault_on) return sentence(claim);
+    if (record.kind != Kind::fault_on) return sentence_about(event);
     return fmt::format("{}{}.", meaning_of(sim::row_of(record)),
-                       is_said ? "" : " (" + claim.text + ")");
+                       is_said ? "" : " (" + event.text + ")");
 }
 
-std::string sentence(const EventClaim& claim) {
-    const Record& record = claim.record;
+std::string sentence_about(const CitedEvent& event) {
+    const Record& record = event.record;
     if (record.kind == Kind::disk_lost)
         return fmt::format("Of the {} bytes of its {} that {} had not synced, {} survived.",
                            record.a, file_phrase(static_cast<raft::FileId>(record.label)),
@@ -221,8 +222,8 @@ std::string sentence(const EventClaim& claim) {
     if (record.kind == Kind::pause) return fmt::format("{} paused.", name_of(record.node));
     if (record.kind == Kind::resume) return fmt::format("{} resumed.", name_of(record.node));
     // Not shortened: without its middle, a list of nodes would mean something else.
-    if (record.kind == Kind::fault_on) return fmt::format("A fault began: {}.", claim.text);
-    if (record.kind == Kind::fault_off) return fmt::format("A fault ended: {}.", claim.text);
+    if (record.kind == Kind::fault_on) return fmt::format("A fault began: {}.", event.text);
+    if (record.kind == Kind::fault_off) return fmt::format("A fault ended: {}.", event.text);
     if (has_kind(record, TraceKind::recovered))
         return restart_sentence(NodeSet::of(record.node), record);
     if (has_kind(record, TraceKind::leased)) return lease_sentence(record);
@@ -230,8 +231,8 @@ std::string sentence(const EventClaim& claim) {
         return "After the last step, Whitewater returned the network to its setup, healed the "
                "disks and the clocks, and scheduled a final write and read for each client.";
     if (has_kind(record, TraceKind::step))
-        return fmt::format("Scenario step: {}.", shortened(claim.text));
-    return filled_in(form_of(claim), claim);
+        return fmt::format("Scenario step: {}.", shortened(event.text));
+    return filled_in(form_of(event), event);
 }
 
 }  // namespace whitewater::kv

@@ -1,4 +1,4 @@
-// Explanations of the recorded runs: their text, and that wrong claims are refuted.
+// Explanations of the recorded runs: their text, and that false statements are refuted.
 #include "scenarios/explain/explanation.hpp"
 
 #include <fmt/format.h>
@@ -9,11 +9,7 @@
 
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/phrases.hpp"
-#include "scenarios/explain/claims/words.hpp"
-#include "scenarios/explain/verify/claim_checker.hpp"
 #include "sim/trace/files/file.hpp"
-#include "tests/scenarios/explain/changed_circumstances.hpp"
-#include "tests/scenarios/explain/changed_claims.hpp"
 #include "tests/support/project_file.hpp"
 #include "tests/support/transcript.hpp"
 
@@ -115,22 +111,24 @@ TEST(Explanation, LeavesOutAndReportsStepsThatTheTraceRefutes) {
     const CheckedRun run(recorded("two_leaders"));
     std::vector<Step> steps = run.steps();
     for (Step& step : steps)
-        if (auto* elected = std::get_if<ElectedClaim>(&step.claims.front()))
-            elected->ballots.votes.insert(node(5));
+        if (Statement& first = step.statements.front();
+            first.text.find("became leader of term") != std::string::npos &&
+            first.topic == Topic::action)
+            first.cite(some(does(node(5), TraceKind::snapshot_loaded), 0, first.seq));
     const std::size_t all = steps.size();
     const Explanation explanation = checked(steps, run.trace);
     ASSERT_EQ(explanation.refuted.size(), 2U);
     EXPECT_NE(explanation.refuted.front().find("became leader"), std::string::npos);
     EXPECT_EQ(explanation.sentences.size(), all - 2);
-    EXPECT_TRUE(checked({Step{}}, run.trace).sentences.empty());
 }
 
 // Returns everything about the steps but their words.
 std::string outline_of(const CheckedRun& run) {
     std::string outline;
     for (const Step& step : run.steps()) {
-        for (const Claim& claim : step.claims)
-            outline += fmt::format("{}: {}; ", claim.index(), fmt::join(events_of(claim), " "));
+        for (const Statement& statement : step.statements)
+            outline += fmt::format("{}: {}; ", static_cast<int>(statement.topic),
+                                   fmt::join(statement.events(), " "));
         outline += "\n";
     }
     return outline;
@@ -166,36 +164,6 @@ TEST(Explanation, NamesTheChecksEntriesAndServersOfItsSteps) {
     EXPECT_TRUE(summary_of("two_leaders").contains("n3 voted twice"));
     EXPECT_TRUE(summary_of("stale_read").contains("n4 outdated leader"));
     EXPECT_TRUE(summary_of("lost_write").contains("durability entry 2 (term 1)"));
-}
-
-TEST(ClaimChecker, ConfirmsEachClaimAndRefutesItIfOneFieldChanges) {
-    std::set<std::size_t> kinds;
-    for (const CheckedRun& run : runs()) {
-        ClaimChecker checker(run.trace);
-        for (const Step& step : run.steps()) {
-            for (const Claim& claim : step.claims) {
-                kinds.insert(claim.index());
-                EXPECT_EQ(checker.problem(claim), std::nullopt);
-                const auto altered = std::visit([](const auto& c) { return changed(c); }, claim);
-                for (std::size_t i = 0; i < altered.size(); ++i)
-                    EXPECT_TRUE(checker.problem(altered[i]).has_value())
-                        << "change " << i << ": " << words_of(altered[i]);
-            }
-        }
-    }
-    // tests/scenarios checks the kinds that only runs with planted bugs have.
-    constexpr std::size_t only_with_bugs = 12;
-    EXPECT_EQ(kinds.size() + only_with_bugs, std::variant_size_v<Claim>)
-        << "a kind of claim was never made";
-}
-
-TEST(ClaimChecker, RefutesThatNoClientNoticedIfOneDid) {
-    const CheckedRun run(recorded("lost_write"));
-    ClaimChecker checker(run.trace);
-    const raft::Violation& violation = *run.offline.findings.verdict();
-    const UnnoticedClaim claim{
-        run.trace.records.size(), run.trace.records.back().time - violation.at, 0, 0, {}, {}, {}};
-    EXPECT_TRUE(checker.problem(Claim{claim}).has_value());
 }
 
 }  // namespace

@@ -1,12 +1,12 @@
 // Leaves out the earlier violations on which the failure doesn't depend.
-#include "scenarios/explain/claims/related_violations.hpp"
+#include "scenarios/explain/builder/related_violations.hpp"
 
 #include <algorithm>
 #include <vector>
 
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/store/trace_schema.hpp"
-#include "scenarios/explain/claims/messages.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 
 namespace whitewater::kv {
 
