@@ -8,6 +8,7 @@ project(whitewater VERSION 0.7.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
+set(CMAKE_OPTIMIZE_DEPENDENCIES ON)  # a static library doesn't wait for those that it links
 if(PROJECT_IS_TOP_LEVEL)
   option(WHITEWATER_TESTS "Build the tests, if GoogleTest and RapidCheck are installed" ON)
   option(WHITEWATER_BENCHMARKS "Build the benchmarks, if Google Benchmark is installed" OFF)
@@ -23,11 +24,11 @@ include(tools/cmake/compiler.cmake)
 include(tools/cmake/units.cmake)
 include(tools/cmake/openings.cmake)
 
-# Adds the static library whitewater::NAME. It contains every source in FOLDER and below, except
-# the folders and files WITHOUT. It also has the sources GENERATED.
+# Adds the static library whitewater::NAME. It contains the sources FOLDER, or all below them,
+# except the folders and files WITHOUT. It also has the sources GENERATED.
 function(whitewater_layer name)
   cmake_parse_arguments(ARG "" "" "FOLDER;WITHOUT;GENERATED;LINKS" ${ARGN})
-  list(TRANSFORM ARG_FOLDER APPEND /*.cpp)
+  list(TRANSFORM ARG_FOLDER APPEND /*.cpp REGEX "^[^.]+$")
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} ${ARG_FOLDER})
   foreach(path ${ARG_WITHOUT})
     list(FILTER sources EXCLUDE REGEX "^${path}(/|$)")
@@ -46,10 +47,16 @@ endfunction()
 whitewater_layer(base FOLDER sim/base sim/faults LINKS fmt::fmt)
 set(trace_files sim/trace/deflate sim/trace/files sim/trace/upgrade)
 whitewater_layer(sim FOLDER sim WITHOUT sim/base sim/faults ${trace_files} LINKS whitewater::base)
-whitewater_layer(raft FOLDER raft LINKS whitewater::base)
+whitewater_layer(raft FOLDER raft/guest raft/invariants LINKS whitewater::base)
 whitewater_layer(linearizability FOLDER kv/linearizability LINKS whitewater::base)
-whitewater_layer(kv FOLDER kv WITHOUT kv/linearizability
+whitewater_layer(kv FOLDER kv WITHOUT kv/linearizability kv/replica kv/store/store.cpp
   LINKS whitewater::raft whitewater::sim whitewater::linearizability)
+# The code under test. A program with the property HAS_WOVEN_COPY brings all of it, with planted
+# bugs (scenarios/bugs/weave), so its build needn't compile this library.
+whitewater_layer(algorithm FOLDER raft kv/replica kv/store/store.cpp
+  WITHOUT raft/guest raft/invariants LINKS whitewater::kv)
+target_link_libraries(whitewater_raft INTERFACE
+  $<$<NOT:$<BOOL:$<TARGET_PROPERTY:HAS_WOVEN_COPY>>>:whitewater::algorithm>)
 whitewater_layer(language FOLDER scenarios/language LINKS whitewater::base)
 
 find_package(nlohmann_json ${required} QUIET)
@@ -66,32 +73,30 @@ target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
 whitewater_layer(scenarios FOLDER scenarios/run scenarios/verdict
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
-whitewater_layer(shrink FOLDER scenarios/shrink LINKS whitewater::scenarios)
 set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
-whitewater_layer(swarm FOLDER scenarios/swarm GENERATED ${openings}
-  LINKS whitewater::language)
-whitewater_layer(advice FOLDER scenarios/advice LINKS whitewater::scenarios)
 set(project_parser scenarios/triage/project/project_parser.cpp)
-whitewater_layer(failure
-  FOLDER scenarios/explain scenarios/export scenarios/harm scenarios/report scenarios/triage
-  WITHOUT ${project_parser} LINKS whitewater::shrink whitewater::swarm whitewater::trace)
-target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
+whitewater_layer(search
+  FOLDER scenarios/adapters scenarios/advice scenarios/explain scenarios/export scenarios/harm
+    scenarios/report scenarios/shrink scenarios/swarm scenarios/triage
+  WITHOUT ${project_parser} GENERATED ${openings}
+  LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
+target_compile_definitions(whitewater_search PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 # Only its headers are used. Without them, everything works except whitewater.toml.
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
 if(TOMLPLUSPLUS_INCLUDE)
-  target_sources(whitewater_failure PRIVATE ${project_parser})
+  target_sources(whitewater_search PRIVATE ${project_parser})
   whitewater_optimization_of(scenarios_failure options)
   if(NOT options)
     set(options -O1)
   endif()
   set_source_files_properties(${project_parser} PROPERTIES COMPILE_OPTIONS "${options}")
-  target_include_directories(whitewater_failure SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
-  target_compile_definitions(whitewater_failure PRIVATE WHITEWATER_HAS_TOML)
+  target_include_directories(whitewater_search SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
+  target_compile_definitions(whitewater_search PRIVATE WHITEWATER_HAS_TOML)
 endif()
-whitewater_layer(adapters FOLDER scenarios/adapters LINKS whitewater::scenarios ${CMAKE_DL_LIBS})
-whitewater_layer(testing FOLDER scenarios/testing
-  LINKS whitewater::failure whitewater::adapters whitewater::swarm)
+whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::search)
+# A project that finds the package in a checkout builds only this target.
+set_target_properties(whitewater_testing PROPERTIES OPTIMIZE_DEPENDENCIES OFF)
 configure_file(raft/guest/whitewater.h include/whitewater.h COPYONLY)  # for <whitewater.h>
 target_include_directories(whitewater_testing INTERFACE
   $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<INSTALL_INTERFACE:include>)

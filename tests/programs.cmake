@@ -88,7 +88,7 @@ whitewater_test(scenarios WITHOUT fingerprint testing/live/samples
   SLOW Shrinker/StoryOfABug.* Shrinker.BeginsAgainIf* Swarm/FindsAPlantedBug.*
     ShortGames.TakeAQuarter*
   TOGETHER ExplanationsOfBugs.* ExplainedCause.* Gist.* Evidence.HasTheCause*
-  LINKS ${bugs} whitewater::testing whitewater::advice)
+  LINKS ${bugs} whitewater::testing)
 whitewater_test(tools WITHOUT kits page server
   SLOW Explore.PassesACorrectRaft* Explore.ShowsTheHarm* Folders.KeepAnEditedScenario*
     Merge.SurvivesDamage*

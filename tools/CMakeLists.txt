@@ -7,8 +7,7 @@ add_library(whitewater::tools ALIAS whitewater_tools)
 target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT_VERSION}"
   PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_link_libraries(whitewater_tools
-  PUBLIC whitewater::scenarios whitewater::shrink whitewater::swarm whitewater::advice
-    whitewater::failure whitewater::adapters whitewater::histories Boost::program_options
+  PUBLIC whitewater::search whitewater::histories Boost::program_options
   PRIVATE whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_unite(whitewater_tools)
@@ -59,7 +58,8 @@ add_executable(whitewater)
 add_executable(whitewater::whitewater ALIAS whitewater)
 target_link_libraries(whitewater PRIVATE whitewater_main whitewater::planted_bugs whitewater::tools)
 whitewater_link_fastest_first(whitewater)
-set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
+set_target_properties(whitewater PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
+  HAS_WOVEN_COPY ${WHITEWATER_FROM_SCRATCH})
 
 # The program looks for scenarios and adapters in ../share, where they are after an installation.
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/share/whitewater)

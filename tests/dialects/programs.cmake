@@ -8,7 +8,7 @@ list(FILTER adapter EXCLUDE REGEX "(_test|/run_dialects)\\.cpp$")
 list(APPEND shared_sources ${adapter} dialects/run_dialects.cpp)
 add_library(dialects STATIC ${adapter})
 target_link_libraries(dialects
-  PUBLIC whitewater::testing whitewater::advice PRIVATE whitewater::warnings test_support)
+  PUBLIC whitewater::testing PRIVATE whitewater::warnings test_support)
 whitewater_unite(dialects)
 whitewater_test(dialects LINKS woven_habits dialects)
 add_executable(run_dialects dialects/run_dialects.cpp)

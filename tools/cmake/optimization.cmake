@@ -5,14 +5,11 @@
 # demo's build, and half a minute to each build after a change.
 
 # Each event passes through these groups, and each operation of a history.
-set(whitewater_hot_groups
-  sim sim_trace raft raft_checks kv kv_replica kv_linearizability tools_importers)
-# These run once for a command, a seed, or a failure. Together they take a few percent of a search.
-set(whitewater_cold_groups
-  scenarios_explain scenarios_shrink scenarios_swarm scenarios_testing tools_commands)
+set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizability tools_importers)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
 # a fifth faster, and adds about 7% to their instructions. A search spends little time in them.
+# -Og would save another seventh, but less than the precompiled header that they share.
 set(whitewater_light_passes -fno-tree-pta -fno-tree-dominator-opts -fno-thread-jumps
   -fno-tree-loop-optimize -fno-ivopts -fno-ipa-modref -fno-lifetime-dse)
 set(whitewater_light_inlining -fno-inline-functions-called-once
@@ -35,13 +32,6 @@ function(whitewater_optimization_of group options)
     # These passes gain nothing here, or only make the code smaller.
     set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2
       -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf)
-  elseif(group IN_LIST whitewater_cold_groups)
-    set(chosen -Og)  # it compiles faster than -O1, and even than -O0
-    set(for_gcc -fno-lifetime-dse)
-  elseif(group STREQUAL scenarios_run)
-    set(chosen -O1)
-    # Its loop asks many short questions for each event, so it needs more inlining.
-    set(for_gcc ${whitewater_light_passes} -finline-small-functions)
   else()
     set(chosen -O1)
     set(for_gcc ${whitewater_light_passes} ${whitewater_light_inlining})
@@ -62,14 +52,10 @@ function(whitewater_link_fastest_first program)
   if(NOT whitewater_optimizes_by_group)
     return()
   endif()
-  foreach(layer base sim trace raft kv linearizability histories language scenarios advice failure
-      tools)
+  foreach(layer base sim trace raft kv linearizability histories language scenarios search tools)
     list(APPEND objects $<TARGET_OBJECTS:whitewater_${layer}>)
   endforeach()
   list(JOIN whitewater_hot_groups "|" hot)
-  list(JOIN whitewater_cold_groups "|" cold)
-  set(replaced "raft|kv_replica")  # a program may have their copies with planted bugs
-  set(objects "$<FILTER:${objects},EXCLUDE,[.](${replaced}|${cold})[.]cxx>")
   target_link_libraries(${program} PRIVATE
     "$<FILTER:${objects},INCLUDE,[.](${hot})[.]cxx>"
     "$<FILTER:${objects},EXCLUDE,[.](${hot})[.]cxx>")

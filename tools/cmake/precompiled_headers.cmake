@@ -37,13 +37,14 @@ set(standard_headers <algorithm> <any> <array> <functional> <map> <memory> <opti
   <string> <variant> <vector> <fmt/format.h>)
 
 whitewater_precompile(whitewater_simulation_headers LIKE sim
-  HEADERS ${standard_headers}
-  TARGETS whitewater_base whitewater_sim whitewater_trace whitewater_raft whitewater_kv
-    whitewater_linearizability whitewater_histories whitewater_planted_bugs)
+  HEADERS ${standard_headers} <sim/base/result.hpp> <sim/faults/fault.hpp> <sim/trace/trace.hpp>
+  TARGETS whitewater_base whitewater_sim whitewater_trace whitewater_algorithm whitewater_raft
+    whitewater_kv whitewater_linearizability whitewater_histories whitewater_planted_bugs)
 
-# These targets all lie above the runner, so they may see its headers.
+# A unit may thus see the headers of a higher layer. tests/source checks that it includes none, and
+# the preset `dev` that it needs none. The language would gain nothing from this header.
 whitewater_precompile(whitewater_runner_headers LIKE tools
   HEADERS ${standard_headers} <chrono> <filesystem> <sstream> <fmt/ranges.h> <nlohmann/json.hpp>
     <scenarios/explain/explanation.hpp> <scenarios/report/result/run_report.hpp>
     <scenarios/run/run.hpp>
-  TARGETS whitewater_advice whitewater_failure whitewater_adapters whitewater_tools)
+  TARGETS whitewater_scenarios whitewater_search whitewater_testing whitewater_tools)

@@ -8,21 +8,24 @@ option(WHITEWATER_FROM_SCRATCH "Compile sources in units, which is faster from s
 include(${CMAKE_CURRENT_LIST_DIR}/optimization.cmake)
 
 # Sets GROUP to the name of the sources that share a unit with PATH, if they are in the same target.
-# Larger groups compile faster from scratch, but slower after a small change.
+# Each unit pays seconds for its headers and templates, so larger groups compile faster from
+# scratch. But the largest one bounds a build on many cores, or after a small change.
 function(whitewater_group_of path group)
-  # scenarios/bugs/weave can replace only whole units: `kv_replica`, `no_bugs`, and `raft`.
-  if(path MATCHES "^kv/(store/store|replica/replica.*)\\.cpp$")
-    set(name kv_replica)
+  # scenarios/bugs/weave can replace only whole units: `algorithm` and `no_bugs`.
+  if(path MATCHES "^raft/(guest|invariants)/")
+    set(name raft_checks)
+  elseif(path MATCHES "^(raft/|kv/replica/|kv/store/store\\.cpp)")
+    set(name algorithm)
   elseif(path STREQUAL scenarios/bugs/none.cpp)
     set(name no_bugs)
-  elseif(path MATCHES "^raft/(guest|invariants)/")
-    set(name raft_checks)
   elseif(path MATCHES "^sim/trace/[a-z]+/")
     set(name sim_trace)
   elseif(path MATCHES "^scenarios/verdict/")
     set(name scenarios_run)
   elseif(path MATCHES "^scenarios/(explain/events|explain/why|export|harm|report|triage)/")
     set(name scenarios_failure)
+  elseif(path MATCHES "^scenarios/(adapters|advice|explain|shrink|swarm)/")
+    set(name scenarios_search)
   elseif(path MATCHES "^tools/(importers/(journals|server_logs)|whitewater/(check|traces))/")
     set(name tools_recordings)
   elseif(path MATCHES "^tools/whitewater/(adapters/build|commands|glossary|pages|project|summary)/"
