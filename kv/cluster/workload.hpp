@@ -46,8 +46,6 @@ class Workload : public sim::Actor {
     bool is_over() const;
     // Returns true if the load is over and its last operation has ended.
     bool is_done() const;
-    // Returns a time before which the load isn't over, unless stop() is called.
-    Time earliest_end() const { return is_stopped_ || settings_.operations ? Time{} : ends_; }
     std::uint64_t issued() const { return issued_; }
     // These count operations that have ended. All others got no answer, or not yet.
     std::uint64_t answered() const { return answered_; }

@@ -12,6 +12,7 @@
 #include <string_view>
 #include <vector>
 
+#include "scenarios/language/out_of_line.hpp"
 #include "scenarios/language/setup.hpp"
 #include "scenarios/language/step.hpp"
 #include "sim/base/result.hpp"
@@ -33,6 +34,8 @@ struct Source {
 };
 
 struct Scenario {
+    DECLARE_SPECIAL_MEMBERS(Scenario);
+
     Setup setup;
     std::vector<Step> steps;  // including those of `repeat` blocks; see Step::depth
     Source source;

@@ -34,4 +34,6 @@ void copy_value(const SettingRow& from, const SettingRow& to) {
     std::visit([&from](auto* value) { *value = *std::get<decltype(value)>(from.field); }, to.field);
 }
 
+DEFINE_SPECIAL_MEMBERS(Setup);
+
 }  // namespace whitewater::scenarios

@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "scenarios/language/feature_table.hpp"
+#include "scenarios/language/out_of_line.hpp"
 #include "scenarios/language/written.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/range.hpp"
@@ -199,6 +200,8 @@ struct ClockSettings {
 
 // Everything that the setup lines can set. The initial values are the defaults of the language.
 struct Setup {
+    DECLARE_SPECIAL_MEMBERS(Setup);
+
     std::uint32_t nodes = 5;               // voters, from n1 on
     std::uint32_t learners = 0;            // numbered after the voters
     std::uint32_t spares = 0;              // numbered after the learners; not yet in the cluster

@@ -1,5 +1,6 @@
 // Copies, moves, and compares the actions of steps, so that this code is compiled only once.
 #include "scenarios/language/step.hpp"
+#include "scenarios/language/scenario.hpp"
 
 namespace whitewater::scenarios {
 
@@ -28,5 +29,7 @@ void ServerSettings::apply_to(Setup& setup) const {
         if (written.contains(rows[i].setting)) copy_value(given[i], rows[i]);
     for (const auto& [name, value] : options) setup.options[name] = value;
 }
+
+DEFINE_SPECIAL_MEMBERS(Scenario);
 
 }  // namespace whitewater::scenarios

@@ -304,4 +304,6 @@ bool was_interrupted(const RunResult& result) {
     });
 }
 
+DEFINE_SPECIAL_MEMBERS(RunResult);
+
 }  // namespace whitewater::scenarios

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "raft/invariants/safety/findings.hpp"
+#include "scenarios/language/out_of_line.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
@@ -46,6 +47,8 @@ struct ExcusedFinding {
 };
 
 struct RunResult {
+    DECLARE_SPECIAL_MEMBERS(RunResult);
+
     std::uint64_t seed = 0;
     std::string raft;  // as in RunOptions
     Verdict verdict = Verdict::passed;

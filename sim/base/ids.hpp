@@ -41,10 +41,7 @@ constexpr bool is_node(NodeId id) {
 }
 
 // Returns "n3", "c1", or "-" for nobody.
-inline std::string name_of(NodeId id) {
-    if (id == nobody) return "-";
-    return is_client(id) ? "c" + std::to_string(id.value - 64) : "n" + std::to_string(id.value);
-}
+std::string name_of(NodeId id);
 
 // Identifies a client operation from the workload to the history. It is derived from the scenario
 // step that issues the operation, so it doesn't change when other steps are deleted. 0 is none.
@@ -138,26 +135,9 @@ constexpr bool NodeSet::Iterator::operator!=(const Iterator& other) const {
 }
 
 // Returns "n1 n2 c1", or "-" for an empty set.
-inline std::string names_of(NodeSet set) {
-    std::string text;
-    for (NodeId id : set) {
-        if (!text.empty()) text += ' ';
-        text += name_of(id);
-    }
-    return text.empty() ? "-" : text;
-}
+std::string names_of(NodeSet set);
 
 // Returns the names for use in a sentence: "n1, n2 and c1", or "nobody" for an empty set.
-inline std::string list_of(NodeSet set) {
-    if (set.is_empty()) return "nobody";
-    std::string text;
-    std::uint32_t rest = set.size();
-    for (NodeId id : set) {
-        text += name_of(id);
-        --rest;
-        if (rest > 0) text += rest == 1 ? " and " : ", ";
-    }
-    return text;
-}
+std::string list_of(NodeSet set);
 
 }  // namespace whitewater

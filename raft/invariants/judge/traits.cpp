@@ -28,3 +28,8 @@ std::string term_text(Term term) {
 }
 
 }  // namespace whitewater::raft
+
+fmt::format_context::iterator fmt::formatter<whitewater::raft::Term>::format(
+    whitewater::raft::Term term, format_context& context) const {
+    return formatter<string_view>::format(whitewater::raft::term_text(term), context);
+}

@@ -44,7 +44,5 @@ std::string term_text(Term term);
 // Formats a Term as term_text() does. So a sentence must get the Term, and not its `value`.
 template <>
 struct fmt::formatter<whitewater::raft::Term> : fmt::formatter<fmt::string_view> {
-    auto format(whitewater::raft::Term term, format_context& context) const {
-        return formatter<string_view>::format(whitewater::raft::term_text(term), context);
-    }
+    format_context::iterator format(whitewater::raft::Term term, format_context& context) const;
 };

@@ -304,7 +304,6 @@ inline constexpr std::array rows = {
 }  // namespace check_table
 
 inline constexpr std::size_t check_count = check_table::rows.size();
-inline constexpr Check first_rule_check = Check::persisted_before_sent;
 
 constexpr const CheckRow& check_row(Check check) {
     return check_table::rows[static_cast<std::size_t>(check)];

@@ -133,13 +133,9 @@ std::string filled_from(std::span<const CitedFact> facts, std::string_view form)
 
 }  // namespace
 
-Statement::Statement() = default;
+DEFINE_SPECIAL_MEMBERS(Statement);
+
 Statement::Statement(sim::Seq event, Topic its_topic) : seq(event), topic(its_topic) {}
-Statement::Statement(const Statement&) = default;
-Statement::Statement(Statement&&) noexcept = default;
-Statement& Statement::operator=(const Statement&) = default;
-Statement& Statement::operator=(Statement&&) noexcept = default;
-Statement::~Statement() = default;
 
 Statement& Statement::add(const char* form, std::initializer_list<CitedFact> its_facts) {
     for (const CitedFact& fact : its_facts) cite(fact);

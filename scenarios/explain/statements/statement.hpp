@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/explain/statements/facts.hpp"
+#include "scenarios/language/out_of_line.hpp"
 
 namespace whitewater::kv {
 
@@ -41,14 +42,8 @@ struct Statement {
         verdict,       // how the run ended
     };
 
-    Statement();
+    DECLARE_SPECIAL_MEMBERS(Statement);
     explicit Statement(sim::Seq event, Topic its_topic = Topic::detail);
-    // Copying the facts takes long to compile, so only statement.cpp does that.
-    Statement(const Statement&);
-    Statement(Statement&&) noexcept;
-    Statement& operator=(const Statement&);
-    Statement& operator=(Statement&&) noexcept;
-    ~Statement();
 
     // Appends the template `form`, and cites `its_facts`. In the template, "{1.node}" stands for a
     // field of the second of those. statement.cpp lists the fields.

@@ -162,7 +162,7 @@ LineWords phrase_of(std::string_view line) {
     bool follows_group = false;
     for (const Token& token : lex_line(line, 1).tokens) {
         if (token.kind == Token::Kind::quoted) {
-            phrase.push_back(scenarios::quoted(token.text));
+            phrase.push_back(string_literal(token.text));
             continue;
         }
         if (token.text.starts_with("//")) break;

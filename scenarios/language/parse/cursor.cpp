@@ -102,7 +102,7 @@ void Cursor::fail_choice(std::string_view what, const std::vector<std::string_vi
 std::string Cursor::here() const {
     const Token& token = peek();
     if (token.kind == Token::Kind::end) return "the end of the line";
-    if (token.kind == Token::Kind::quoted) return quoted(token.text);
+    if (token.kind == Token::Kind::quoted) return string_literal(token.text);
     return fmt::format("'{}'", token.text);
 }
 

@@ -76,7 +76,7 @@ struct PartPrinter {
 std::string print_outcome(const Outcome& outcome) {
     if (outcome.kind != Outcome::Kind::value) return std::string(word_for(outcome.kind));
     // Without quotes, a value such as "ok" would be read as an outcome.
-    if (value_for<Outcome::Kind>(outcome.value)) return quoted(outcome.value);
+    if (value_for<Outcome::Kind>(outcome.value)) return string_literal(outcome.value);
     return print_text(outcome.value);
 }
 
@@ -84,7 +84,7 @@ std::string print_outcome(const Outcome& outcome) {
 
 // Returns the text as a string of the scenario language, with quotes and escapes. Characters that
 // could control a terminal become \xNN, so the result is safe to print.
-std::string quoted(std::string_view text) {
+std::string string_literal(std::string_view text) {
     std::string result = "\"";
     while (!text.empty()) {
         const bool is_malformed = character_size(text) == 0;
@@ -107,7 +107,7 @@ std::string quoted(std::string_view text) {
 
 std::string print_text(std::string_view text) {
     const bool is_word = !text.empty() && std::all_of(text.begin(), text.end(), is_plain);
-    return is_word ? std::string(text) : quoted(text);
+    return is_word ? std::string(text) : string_literal(text);
 }
 
 std::string print_range(const Range<NodeId>& nodes) {

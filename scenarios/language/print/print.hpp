@@ -29,7 +29,7 @@ Phrase split(const std::string& text);
 std::string joined(const Phrase& phrase);
 
 // Puts `text` in double quotes and escapes it as the lexer expects.
-std::string quoted(std::string_view text);
+std::string string_literal(std::string_view text);
 // Prints a key or a value. Quotes it only if the lexer would not read it as one word.
 std::string print_text(std::string_view text);
 std::string print_selector(const Selector& selector);

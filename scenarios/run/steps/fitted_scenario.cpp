@@ -70,7 +70,9 @@ FittedScenario::FittedScenario(const Scenario& written, const GuestRaft* guest)
 }
 
 void FittedScenario::append(const Step& written) {
-    const Scenario alone{written_.setup, {written}, {}};
+    Scenario alone;
+    alone.setup = written_.setup;
+    alone.steps = {written};
     const FittedScenario fitted(alone, guest_);
     for (const Exemption& exemption : fitted.exemptions_)
         if (std::count(exemptions_.begin(), exemptions_.end(), exemption) == 0)

@@ -328,7 +328,9 @@ void Recording::add(scenarios::Step step, Caller caller) {
         }
     if (defines_name(step.action)) definitions_ += step.text + "\n";
     text_.resize(added_size_);
-    text_ += print(scenarios::Scenario{{}, {step}, {}});
+    scenarios::Scenario alone;
+    alone.steps = {step};
+    text_ += print(alone);
     added_size_ = text_.size();
     scenario_.steps.push_back(std::move(step));
 }
