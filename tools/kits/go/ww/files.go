@@ -2,7 +2,10 @@
 
 package ww
 
-import "strings"
+import (
+	"path"
+	"strings"
+)
 
 // RootFolder is the file number, like an inode number, of the server's top folder, Start.Folder.
 const RootFolder = 1
@@ -55,24 +58,13 @@ type FileFault struct {
 
 // Matches returns true if the pattern matches all of a path, which is relative to Start.Folder. A
 // `*` stands for any characters, also `/`. No other character is special.
-func (f FileFault) Matches(path string) bool {
-	parts := strings.Split(f.Pattern, "*")
-	if len(parts) == 1 {
-		return path == f.Pattern
-	}
-	first, middle, last := parts[0], parts[1:len(parts)-1], parts[len(parts)-1]
-	if !strings.HasPrefix(path, first) {
-		return false
-	}
-	rest := path[len(first):]
-	for _, part := range middle {
-		var isFound bool
-		if _, rest, isFound = strings.Cut(rest, part); !isFound {
-			return false
-		}
-	}
-	return strings.HasSuffix(rest, last)
+func (f FileFault) Matches(name string) bool {
+	// path.Match stops a `*` at a slash, so each slash becomes a NUL, which no path has.
+	isMatch, _ := path.Match(escaper.Replace(f.Pattern), strings.ReplaceAll(name, "/", "\x00"))
+	return isMatch
 }
+
+var escaper = strings.NewReplacer("/", "\x00", `\`, `\\`, "?", `\?`, "[", `\[`)
 
 // FileChange is one call on a file or a folder.
 type FileChange struct {

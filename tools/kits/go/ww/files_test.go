@@ -38,7 +38,7 @@ func TestPatternMatchesTheWholePath(t *testing.T) {
 		{"*", "a/b"}: true, {"*.wal", "a/1.wal"}: true, {"*.wal", "a/1.wal.broken"}: false,
 		{"a*a", "a"}: false, {"a*a", "aa"}: true, {"a**b", "ab"}: true, {"b*", "ab"}: false,
 		{"*b*c*", "abcd"}: true, {"*c*b*", "abcd"}: false, {"*ab*b", "ab"}: false,
-		{"?", "a"}: false, {"[a]", "[a]"}: true,
+		{"?", "a"}: false, {"[a]", "[a]"}: true, {`a\*`, `a\b`}: true, {"a/*", "a/b/c"}: true,
 	}
 	for pair, expected := range matches {
 		if (FileFault{Pattern: pair[0]}).Matches(pair[1]) != expected {

@@ -141,7 +141,7 @@ const (
 	// LimitsBytes says that a leader also limits the bytes in flight to a follower.
 	LimitsBytes
 	// RetriesSoon says that a server retries within 25 election timeouts, so stalls are found
-	// sooner. A Whitewater that doesn't know this flag ignores it.
+	// sooner.
 	RetriesSoon
 
 	// SupportsFileFaults says that the adapter obeys Harness.FileFaults. Package sim sets this.

@@ -52,31 +52,31 @@ func (c *Call) Pass() (uintptr, syscall.Errno) {
 
 func (c *Call) word(i int) uintptr { return c.Arguments[i].Word }
 
-// integer returns an argument that has the type int in C.
-func (c *Call) integer(i int) int { return int(int32(c.word(i))) }
+// Integer returns an argument that has the type int in C.
+func (c *Call) Integer(i int) int { return int(int32(c.word(i))) }
 
 func (c *Call) offset(i int) int64 { return int64(c.word(i)) }
 
-// pointer returns argument i as a pointer. That is sound because the caller of a system call keeps
+// Pointer returns argument i as a pointer. That is sound because the caller of a system call keeps
 // its arguments alive.
-func (c *Call) pointer(i int) unsafe.Pointer {
+func (c *Call) Pointer(i int) unsafe.Pointer {
 	if onStack := c.Arguments[i].OnStack; onStack != nil {
 		return onStack
 	}
 	return *(*unsafe.Pointer)(unsafe.Pointer(&c.Arguments[i].Word))
 }
 
-// buffer returns the bytes at argument i, whose count is the next argument.
-func (c *Call) buffer(i int) []byte { return unsafe.Slice((*byte)(c.pointer(i)), c.word(i+1)) }
+// Buffer returns the bytes at argument i, whose count is the next argument.
+func (c *Call) Buffer(i int) []byte { return unsafe.Slice((*byte)(c.Pointer(i)), c.word(i+1)) }
 
-// vectors is like buffer, for readv and writev.
+// vectors is like Buffer, for readv and writev.
 func (c *Call) vectors(i int) []syscall.Iovec {
-	return unsafe.Slice((*syscall.Iovec)(c.pointer(i)), c.word(i+1))
+	return unsafe.Slice((*syscall.Iovec)(c.Pointer(i)), c.word(i+1))
 }
 
 // text returns a copy of a string of C, or "" for NULL.
 func (c *Call) text(i int) string {
-	start, size := c.pointer(i), 0
+	start, size := c.Pointer(i), 0
 	for start != nil && *(*byte)(unsafe.Add(start, size)) != 0 {
 		size++
 	}

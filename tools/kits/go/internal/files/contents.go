@@ -108,11 +108,11 @@ func (d *Disk) writeVectors(c *Call, file *openFile) (uintptr, errno) {
 	if c.Number == sysPwritev2 {
 		// The flags of open that match RWF_HIPRI, RWF_DSYNC, RWF_SYNC, RWF_NOWAIT, and RWF_APPEND
 		meanings := [...]int{0, syscall.O_DSYNC, syscall.O_SYNC, 0, syscall.O_APPEND}
-		if c.integer(5)>>len(meanings) != 0 {
+		if c.Integer(5)>>len(meanings) != 0 {
 			return 0, syscall.EOPNOTSUPP
 		}
 		for bit, meaning := range meanings {
-			if c.integer(5)&(1<<bit) != 0 {
+			if c.Integer(5)&(1<<bit) != 0 {
 				flags |= meaning
 			}
 		}
@@ -161,7 +161,7 @@ func (d *Disk) truncatePath(c Call, target resolvedPath) (uintptr, errno) {
 // that much memory.
 func (d *Disk) allocate(c *Call, file *openFile) (uintptr, errno) {
 	const keepsSize = 1 // FALLOC_FL_KEEP_SIZE
-	mode, end := c.integer(1), c.offset(2)+c.offset(3)
+	mode, end := c.Integer(1), c.offset(2)+c.offset(3)
 	switch {
 	case c.offset(2) < 0 || c.offset(3) <= 0:
 		return 0, syscall.EINVAL

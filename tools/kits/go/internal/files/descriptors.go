@@ -107,7 +107,7 @@ const setOFDLock, awaitOFDLock = 37, 38 // F_OFD_SETLK, F_OFD_SETLKW
 
 // control answers fcntl.
 func (d *Disk) control(c *Call, file *openFile) (uintptr, errno) {
-	switch command := c.integer(1); command {
+	switch command := c.Integer(1); command {
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
 		return d.newDescriptor(file), 0
 	case syscall.F_GETFD:
@@ -118,12 +118,12 @@ func (d *Disk) control(c *Call, file *openFile) (uintptr, errno) {
 		return uintptr(file.flags &^ onlyForOpen), 0
 	case syscall.F_SETFL:
 		const changeable = syscall.O_APPEND | syscall.O_NONBLOCK | syscall.O_DIRECT
-		file.flags = file.flags&^changeable | c.integer(2)&changeable
+		file.flags = file.flags&^changeable | c.Integer(2)&changeable
 	case syscall.F_SETLK, syscall.F_SETLKW: // these locks only exclude other processes
 	case syscall.F_GETLK:
-		(*syscall.Flock_t)(c.pointer(2)).Type = syscall.F_UNLCK
+		(*syscall.Flock_t)(c.Pointer(2)).Type = syscall.F_UNLCK
 	case setOFDLock, awaitOFDLock:
-		wanted := (*syscall.Flock_t)(c.pointer(2))
+		wanted := (*syscall.Flock_t)(c.Pointer(2))
 		if wanted.Start != 0 || wanted.Len != 0 {
 			return d.refuseOn("F_OFD_SETLK for a range", file.path)
 		}

@@ -136,21 +136,21 @@ const unknownCall = ^errno(0)
 func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 	switch c.Number {
 	case syscall.SYS_WRITE:
-		return d.write(file, c.buffer(1), &file.position, file.flags)
+		return d.write(file, c.Buffer(1), &file.position, file.flags)
 	case syscall.SYS_PWRITE64:
 		position := c.offset(3)
-		return d.write(file, c.buffer(1), &position, file.flags)
+		return d.write(file, c.Buffer(1), &position, file.flags)
 	case syscall.SYS_READ:
-		return d.read(file, c.buffer(1), &file.position)
+		return d.read(file, c.Buffer(1), &file.position)
 	case syscall.SYS_PREAD64:
 		position := c.offset(3)
-		return d.read(file, c.buffer(1), &position)
+		return d.read(file, c.Buffer(1), &position)
 	case syscall.SYS_WRITEV, syscall.SYS_PWRITEV, sysPwritev2:
 		return d.writeVectors(c, file)
 	case syscall.SYS_READV, syscall.SYS_PREADV, sysPreadv2:
 		return d.readVectors(c, file)
 	case syscall.SYS_LSEEK:
-		return file.seek(c.offset(1), c.integer(2))
+		return file.seek(c.offset(1), c.Integer(2))
 	case syscall.SYS_FTRUNCATE:
 		return 0, d.truncate(file, c.offset(1))
 	case syscall.SYS_FALLOCATE:
@@ -162,11 +162,11 @@ func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 	case sysSyncfs:
 		return 0, d.syncAll()
 	case syscall.SYS_FSTAT:
-		file.node.stat((*syscall.Stat_t)(c.pointer(1)))
+		file.node.stat((*syscall.Stat_t)(c.Pointer(1)))
 	case syscall.SYS_FSTATFS:
-		d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
+		d.statDisk((*syscall.Statfs_t)(c.Pointer(1)))
 	case syscall.SYS_GETDENTS64:
-		return file.list(c.buffer(1))
+		return file.list(c.Buffer(1))
 	case syscall.SYS_CLOSE:
 		d.close(c.word(0))
 	case syscall.SYS_DUP:
@@ -179,7 +179,7 @@ func (d *Disk) answerForFile(c *Call, file *openFile) (uintptr, errno) {
 	case syscall.SYS_FCNTL:
 		return d.control(c, file)
 	case syscall.SYS_FLOCK:
-		return 0, file.node.flock.change(file, c.integer(1))
+		return 0, file.node.flock.change(file, c.Integer(1))
 	case syscall.SYS_IOCTL: // callers fall back, as on a file system without that feature
 		return 0, syscall.ENOTTY
 	case syscall.SYS_SYNC_FILE_RANGE: // ignored, because it promises no durability

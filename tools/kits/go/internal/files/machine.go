@@ -46,12 +46,12 @@ func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 		if c.word(0) != randomDevice {
 			select {} // standard input blocks forever
 		}
-		return fillAtRandom(c.buffer(1)), 0
+		return fillAtRandom(c.Buffer(1)), 0
 	case syscall.SYS_WRITE:
-		m.Print(append([]byte(nil), c.buffer(1)...)) // a copy, because the buffer must not escape
+		m.Print(append([]byte(nil), c.Buffer(1)...)) // a copy, because the buffer must not escape
 		return c.word(2), 0
 	case syscall.SYS_FSTAT:
-		*(*syscall.Stat_t)(c.pointer(1)) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600}
+		*(*syscall.Stat_t)(c.Pointer(1)) = syscall.Stat_t{Mode: syscall.S_IFIFO | 0o600}
 	case syscall.SYS_IOCTL:
 		return 0, syscall.ENOTTY
 	case syscall.SYS_CLOSE, syscall.SYS_FSYNC:
@@ -68,27 +68,27 @@ func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 	case syscall.SYS_OPENAT, sysFstatat, syscall.SYS_READLINKAT:
 		return c.answerForSpecialFile(path.Clean(c.text(1)))
 	case syscall.SYS_GETCWD:
-		return uintptr(copy(c.buffer(0), Folder+"\x00")), 0
+		return uintptr(copy(c.Buffer(0), Folder+"\x00")), 0
 	case sysGetrandom:
-		return fillAtRandom(c.buffer(0)), 0
+		return fillAtRandom(c.Buffer(0)), 0
 	case syscall.SYS_UNAME:
-		fields := (*[6][65]byte)(c.pointer(0))
+		fields := (*[6][65]byte)(c.Pointer(0))
 		*fields = [6][65]byte{}
 		for i, text := range [...]string{"Linux", m.Name(), "6.1.0"} {
 			copy(fields[i][:], text)
 		}
 	case syscall.SYS_SYSINFO:
-		*(*syscall.Sysinfo_t)(c.pointer(0)) =
+		*(*syscall.Sysinfo_t)(c.Pointer(0)) =
 			syscall.Sysinfo_t{Totalram: 16 << 30, Freeram: 8 << 30, Unit: 1}
 	case syscall.SYS_GETRUSAGE:
-		*(*syscall.Rusage)(c.pointer(1)) = syscall.Rusage{}
+		*(*syscall.Rusage)(c.Pointer(1)) = syscall.Rusage{}
 	case syscall.SYS_CLOCK_GETTIME:
-		*(*syscall.Timespec)(c.pointer(1)) = syscall.NsecToTimespec(time.Now().UnixNano())
+		*(*syscall.Timespec)(c.Pointer(1)) = syscall.NsecToTimespec(time.Now().UnixNano())
 	case syscall.SYS_KILL:
-		if c.integer(0) != syscall.Getpid() {
+		if c.Integer(0) != syscall.Getpid() {
 			return 0, syscall.ESRCH
-		} else if c.integer(1) != 0 {
-			m.Signal(syscall.Signal(c.integer(1)))
+		} else if c.Integer(1) != 0 {
+			m.Signal(syscall.Signal(c.Integer(1)))
 		}
 	case sysPidfdOpen, syscall.SYS_SCHED_GETAFFINITY, syscall.SYS_TIMES:
 		return 0, syscall.ENOSYS
@@ -103,7 +103,7 @@ func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 func (c *Call) answerForSpecialFile(name string) (uintptr, errno) {
 	switch opens := c.Number == syscall.SYS_OPENAT; {
 	case name == "/proc/self/exe" && c.Number == syscall.SYS_READLINKAT:
-		return uintptr(copy(c.buffer(2), Folder+"/server")), 0
+		return uintptr(copy(c.Buffer(2), Folder+"/server")), 0
 	case strings.HasPrefix(name+"/", "/proc/"), strings.HasPrefix(name+"/", "/sys/"):
 		return 0, syscall.ENOENT
 	case opens && (name == "/dev/urandom" || name == "/dev/random"):

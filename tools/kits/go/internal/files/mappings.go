@@ -40,7 +40,7 @@ func (d *Disk) mapFile(c Call, file *openFile) (uintptr, errno) {
 	c.Arguments[4] = number(file.node.real)
 	// Drop MAP_POPULATE, which only reads ahead. For etcd, it would fill 16 MB of holes at each
 	// start.
-	c.Arguments[3] = number(c.integer(3) &^ syscall.MAP_POPULATE)
+	c.Arguments[3] = number(c.Integer(3) &^ syscall.MAP_POPULATE)
 	begin, err := c.Pass()
 	if err == 0 {
 		isShared := c.word(3)&syscall.MAP_SHARED != 0
@@ -61,7 +61,7 @@ func (d *Disk) answerForMemory(c *Call) (uintptr, errno) {
 		}
 	}
 	protects := c.Number == syscall.SYS_MPROTECT || c.Number == sysPkeyMprotect
-	switch how := c.integer(2); {
+	switch how := c.Integer(2); {
 	case !old.isShared:
 	case protects && how&syscall.PROT_WRITE != 0:
 		return d.refuseOn("mprotect with PROT_WRITE", old.file.path)

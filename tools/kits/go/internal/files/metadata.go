@@ -32,7 +32,7 @@ func (n *inode) stat(out *syscall.Stat_t) {
 func setCount[T uint32 | uint64](field *T, count int) { *field = T(count) }
 
 func (d *Disk) statPath(c Call, target resolvedPath) (uintptr, errno) {
-	target.node.stat((*syscall.Stat_t)(c.pointer(2)))
+	target.node.stat((*syscall.Stat_t)(c.Pointer(2)))
 	return 0, 0
 }
 
@@ -47,7 +47,7 @@ func (d *Disk) statDisk(out *syscall.Statfs_t) {
 }
 
 func (d *Disk) statDiskAt(c Call, _ resolvedPath) (uintptr, errno) {
-	d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
+	d.statDisk((*syscall.Statfs_t)(c.Pointer(1)))
 	return 0, 0
 }
 

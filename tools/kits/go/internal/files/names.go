@@ -12,7 +12,7 @@ func (d *Disk) open(c Call, target resolvedPath) (uintptr, errno) {
 	if target.folder == nil && c.text(1) == "" {
 		return 0, syscall.ENOENT
 	}
-	return d.openAt(target, c.integer(2))
+	return d.openAt(target, c.Integer(2))
 }
 
 // openAt opens or creates the file or folder at a path, and returns a simulated descriptor. All
@@ -95,9 +95,9 @@ func (d *Disk) unlink(c Call, target resolvedPath) (_ uintptr, err errno) {
 	switch {
 	case target.node == nil:
 		err = syscall.ENOENT
-	case c.integer(2)&removesFolder == 0 && target.folder == nil:
+	case c.Integer(2)&removesFolder == 0 && target.folder == nil:
 		err = syscall.EISDIR
-	case c.integer(2)&removesFolder == 0:
+	case c.Integer(2)&removesFolder == 0:
 		err = d.check(syscall.Unlink(d.real + target.path()))
 	case target.folder == nil:
 		err = syscall.EBUSY // the disk's root can't be removed, like any mount point
@@ -134,7 +134,7 @@ func (d *Disk) rename(c Call, from resolvedPath) (uintptr, errno) {
 	const noReplace = 1 // RENAME_NOREPLACE
 	flags := 0
 	if c.Number == sysRenameat2 {
-		flags = c.integer(4)
+		flags = c.Integer(4)
 	}
 	to, err := d.target(&c, from, "rename")
 	switch {

@@ -22,7 +22,7 @@ func ChangeOf(c Call) (call, file string) {
 		return "", ""
 	}
 	// The program may have opened a file before its servers started.
-	descriptor := c.integer(0)
+	descriptor := c.Integer(0)
 	switch c.Number {
 	case syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_WRITEV, syscall.SYS_PWRITEV,
 		sysPwritev2:
@@ -33,7 +33,7 @@ func ChangeOf(c Call) (call, file string) {
 		call = "change of attributes"
 	case syscall.SYS_MMAP:
 		if c.mapsForWriting() {
-			call, descriptor = "mmap", c.integer(4)
+			call, descriptor = "mmap", c.Integer(4)
 		}
 	}
 	var status syscall.Stat_t
@@ -48,7 +48,7 @@ func (kind pathCall) wouldChange(c *Call, file string) bool {
 	var status syscall.Stat_t
 	switch {
 	case kind.effect == opens:
-		return c.integer(2)&changingFlags != 0 &&
+		return c.Integer(2)&changingFlags != 0 &&
 			(syscall.Stat(file, &status) != nil || isStorage(&status))
 	case c.Number == syscall.SYS_MKDIRAT:
 		return syscall.Lstat(file, &status) != nil
@@ -78,12 +78,12 @@ func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC, sysSyncfs:
 		// Some stores sync all folders up to "/". That would wait for the real disk.
 		var status syscall.Stat_t
-		err, _ := syscall.Fstat(c.integer(0), &status).(errno)
+		err, _ := syscall.Fstat(c.Integer(0), &status).(errno)
 		return 0, err
 	case syscall.SYS_FLOCK:
 		// A lock on a real file could be held by another server, even a crashed one.
-		if c.integer(0) < lowestDescriptor {
-			return 0, d.deny("flock", pathOf(c.integer(0)))
+		if c.Integer(0) < lowestDescriptor {
+			return 0, d.deny("flock", pathOf(c.Integer(0)))
 		}
 	}
 	result, err := c.Pass()
@@ -97,11 +97,11 @@ func (d *Disk) answerOutside(c *Call) (uintptr, errno) {
 func (d *Disk) hideRealDisk(c *Call) {
 	switch c.Number {
 	case syscall.SYS_STATFS, syscall.SYS_FSTATFS:
-		d.statDisk((*syscall.Statfs_t)(c.pointer(1)))
+		d.statDisk((*syscall.Statfs_t)(c.Pointer(1)))
 	case syscall.SYS_FSTAT:
-		hideTimes((*syscall.Stat_t)(c.pointer(1)))
+		hideTimes((*syscall.Stat_t)(c.Pointer(1)))
 	case sysFstatat:
-		hideTimes((*syscall.Stat_t)(c.pointer(2)))
+		hideTimes((*syscall.Stat_t)(c.Pointer(2)))
 	}
 }
 

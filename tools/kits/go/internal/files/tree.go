@@ -117,5 +117,5 @@ func (c *Call) folderOf(i int) int {
 	if i == 0 {
 		return workingFolder
 	}
-	return c.integer(i - 1)
+	return c.Integer(i - 1)
 }

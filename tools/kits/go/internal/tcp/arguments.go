@@ -11,44 +11,23 @@ import (
 	"whitewater/internal/files"
 )
 
-type (
-	errno    = syscall.Errno
-	argument = files.Argument
-)
+type errno = syscall.Errno
 
 // A call is a system call on a socket. It may point into its caller's stack, so neither it nor its
 // buffers may escape to the heap.
-type call struct {
-	number    uintptr
-	arguments [6]argument
-}
-
-func (c *call) integer(i int) int { return int(int32(c.arguments[i].Word)) }
-
-// pointer returns argument i as a pointer. That is sound because the caller of a system call keeps
-// its arguments alive.
-func (c *call) pointer(i int) unsafe.Pointer {
-	given := &c.arguments[i]
-	if given.OnStack == nil {
-		return *(*unsafe.Pointer)(unsafe.Pointer(&given.Word))
-	}
-	return given.OnStack
-}
-
-// buffer returns the bytes at argument i, whose count is the next argument.
-func (c *call) buffer(i int) []byte { return unsafe.Slice((*byte)(c.pointer(i)), c.integer(i+1)) }
+type call struct{ files.Call }
 
 // fill stores a result at argument i, unless that is NULL. The next argument points to its size.
 func (c *call) fill(i int, result []byte) {
-	if c.pointer(i) != nil {
-		size := (*uint32)(c.pointer(i + 1))
-		*size = uint32(copy(unsafe.Slice((*byte)(c.pointer(i)), *size), result))
+	if c.Pointer(i) != nil {
+		size := (*uint32)(c.Pointer(i + 1))
+		*size = uint32(copy(unsafe.Slice((*byte)(c.Pointer(i)), *size), result))
 	}
 }
 
 // useAddress passes on the sockaddr_in of bind or connect.
 func (c *call) useAddress(use func(netip.AddrPort) errno) errno {
-	raw := c.buffer(1)
+	raw := c.Buffer(1)
 	if len(raw) < syscall.SizeofSockaddrInet4 || raw[0] != syscall.AF_INET {
 		return syscall.EAFNOSUPPORT
 	}
@@ -63,7 +42,7 @@ func (c *call) fillAddress(address netip.AddrPort) {
 	c.fill(1, raw[:])
 }
 
-func (c *call) option() option { return option{c.integer(1), c.integer(2)} }
+func (c *call) option() option { return option{c.Integer(1), c.Integer(2)} }
 
 // bytes returns the memory of the setting. That is sound because two int32 have eight bytes.
 func (value *setting) bytes() []byte { return (*[8]byte)(unsafe.Pointer(value))[:] }

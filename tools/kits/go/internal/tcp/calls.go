@@ -10,10 +10,10 @@ import (
 
 // answer takes the place of the kernel for `socket`, and for the calls on one of our descriptors.
 func (s *Stack) answer(c *call) (int, errno) {
-	if c.number == syscall.SYS_SOCKET {
-		return s.open(c.integer(0), c.integer(1))
+	if c.Number == syscall.SYS_SOCKET {
+		return s.open(c.Integer(0), c.Integer(1))
 	}
-	d := s.descriptors[c.integer(0)]
+	d := s.descriptors[c.Integer(0)]
 	if d == nil {
 		return 0, syscall.EBADF
 	}
@@ -35,7 +35,7 @@ func (s *Stack) answer(c *call) (int, errno) {
 }
 
 func (c *call) mode() int {
-	switch c.number {
+	switch c.Number {
 	case syscall.SYS_CONNECT, syscall.SYS_WRITE, syscall.SYS_WRITEV, syscall.SYS_SENDTO:
 		return writing
 	}
@@ -54,7 +54,7 @@ func (s *Stack) open(family, kind int) (int, errno) {
 
 // try performs a system call without blocking. It returns EAGAIN or EINPROGRESS if it must wait.
 func (d *descriptor) try(c *call) (int, errno) {
-	switch c.number {
+	switch c.Number {
 	case syscall.SYS_BIND:
 		return 0, c.useAddress(d.bind)
 	case syscall.SYS_CONNECT:
@@ -67,13 +67,13 @@ func (d *descriptor) try(c *call) (int, errno) {
 			return 0, err
 		}
 		c.fillAddress(t.remote)
-		t.isBlocking = c.integer(3)&syscall.SOCK_NONBLOCK == 0
+		t.isBlocking = c.Integer(3)&syscall.SOCK_NONBLOCK == 0
 		return t.newDescriptor(), 0
 	case syscall.SYS_GETSOCKNAME:
 		c.fillAddress(d.local)
 	case syscall.SYS_SETSOCKOPT:
 		var value setting
-		copy(value.bytes(), c.buffer(3))
+		copy(value.bytes(), c.Buffer(3))
 		return 0, d.options.set(c.option(), value)
 	case syscall.SYS_GETSOCKOPT:
 		value := d.options.setting(c.option())
@@ -82,11 +82,11 @@ func (d *descriptor) try(c *call) (int, errno) {
 		}
 		c.fill(3, value.bytes())
 	case syscall.SYS_FCNTL:
-		return d.control(c.integer(1), c.integer(2))
+		return d.control(c.Integer(1), c.Integer(2))
 	case syscall.SYS_DUP:
 		return d.newDescriptor(), 0
 	case syscall.SYS_CLOSE:
-		d.close(c.integer(0))
+		d.close(c.Integer(0))
 	default:
 		if d.stream == nil {
 			return 0, syscall.ENOTCONN
@@ -117,21 +117,21 @@ func (d *descriptor) control(command, value int) (int, errno) {
 
 // try performs a system call that needs a connection, without blocking.
 func (t *stream) try(c *call) (int, errno) {
-	switch c.number {
+	switch c.Number {
 	case syscall.SYS_READ:
-		return t.read(c.buffer(1))
+		return t.read(c.Buffer(1))
 	case syscall.SYS_RECVFROM:
 		c.fill(4, nil) // a stream reports no address of the sender
-		if c.integer(3)&syscall.MSG_PEEK != 0 {
-			return t.peek(c.buffer(1))
+		if c.Integer(3)&syscall.MSG_PEEK != 0 {
+			return t.peek(c.Buffer(1))
 		}
-		return t.read(c.buffer(1))
+		return t.read(c.Buffer(1))
 	case syscall.SYS_WRITE, syscall.SYS_SENDTO:
-		return t.write(c.buffer(1))
+		return t.write(c.Buffer(1))
 	case syscall.SYS_WRITEV:
-		return t.writeVectors(unsafe.Slice((*syscall.Iovec)(c.pointer(1)), c.integer(2)))
+		return t.writeVectors(unsafe.Slice((*syscall.Iovec)(c.Pointer(1)), c.Integer(2)))
 	case syscall.SYS_SHUTDOWN:
-		return 0, t.shutDown(c.integer(1))
+		return 0, t.shutDown(c.Integer(1))
 	case syscall.SYS_GETPEERNAME:
 		if t.phase != established {
 			return 0, syscall.ENOTCONN

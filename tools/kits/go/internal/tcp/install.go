@@ -8,6 +8,8 @@ import (
 	"net"
 	"runtime"
 	"syscall"
+
+	"whitewater/internal/files"
 )
 
 // Install gives the sockets of each server to its stack, which current returns. Other system calls
@@ -15,11 +17,11 @@ import (
 func Install(current func() *Stack) {
 	net.Simulated = machine{current}
 	others := syscall.Observer
-	syscall.Observer = func(number uintptr, given [6]argument) (uintptr, errno) {
+	syscall.Observer = func(number uintptr, given [6]files.Argument) (uintptr, errno) {
 		if number != syscall.SYS_SOCKET && !isDescriptor(given[0].Word) || current() == nil {
 			return others(number, given)
 		}
-		result, err := current().answer(&call{number, given})
+		result, err := current().answer(&call{files.Call{Number: number, Arguments: given}})
 		return uintptr(result), err
 	}
 	syscall.PollerOf = func(number int) syscall.Poller {
