@@ -79,8 +79,7 @@ func (d *disk) loadLog(from *ww.Start) {
 	// snapshot, so it gets an empty one at 5, the entries, and then the real one.
 	d.beginLogAfter(ww.Snapshot{Index: from.FirstIndex, Term: from.Entries[0].Term})
 	check(d.Append(entries))
-	_, err := d.CreateSnapshot(from.Snapshot.Index, nil, from.Snapshot.State)
-	check(err)
+	must(d.CreateSnapshot(from.Snapshot.Index, nil, from.Snapshot.State))
 }
 
 func (d *disk) beginLogAfter(saved ww.Snapshot) {

@@ -39,8 +39,7 @@ func (s *server) startNode(config *raft.Config) {
 		n.tracker = s.inner.tracker
 		return
 	}
-	raw, err := raft.NewRawNode(config)
-	check(err)
+	raw := must(raft.NewRawNode(config))
 	s.node, s.raw, s.inner = raw, raw, innerStateOf(raw)
 }
 

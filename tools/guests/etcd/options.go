@@ -122,9 +122,7 @@ func settingsOf(from *ww.Start) settings {
 // configOf returns the library's configuration for the scenario's settings and options.
 func configOf(from *ww.Start) *raft.Config {
 	number := func(option string) uint64 {
-		value, err := strconv.ParseUint(from.Options[option], 10, 64)
-		check(err)
-		return value
+		return must(strconv.ParseUint(from.Options[option], 10, 64))
 	}
 	tick := from.HeartbeatInterval / ticksPerHeartbeat
 	fullMessage := from.Batch * smallestEntry // the library counts bytes, not entries

@@ -25,8 +25,7 @@ func (d *disk) Entries(low, high, maxSize uint64) ([]entry, error) {
 func (d *disk) createSnapshot(index uint64, members confState, state []byte) ww.Save {
 	lent := &pb.ConfState{}
 	unmarshal(marshal(pointerTo(members)), lent)
-	created, err := d.CreateSnapshot(index, lent, state)
-	check(err)
+	created := must(d.CreateSnapshot(index, lent, state))
 	defer lent.Reset()
 	defer created.Metadata.Reset()
 	return saveOf(pointerTo(created))
@@ -42,8 +41,7 @@ func (d *disk) applySnapshot(received *pb.Snapshot) {
 // storedSnapshot fetches the snapshot, clears its metadata, and fetches it again. That happens if
 // two followers need it, and the transport reuses the memory of the first message.
 func (d *disk) storedSnapshot() (snapshot, error) {
-	first, err := d.MemoryStorage.Snapshot()
-	check(err)
+	first := must(d.MemoryStorage.Snapshot())
 	first.Metadata.Reset()
 	return d.MemoryStorage.Snapshot()
 }

@@ -45,10 +45,6 @@ func confChange(kind pb.ConfChangeType, id uint64) *pb.ConfChange {
 
 func nodeOf(change *pb.ConfChangeSingle) uint64 { return change.GetNodeId() }
 
-func marshal(from proto.Message) []byte {
-	data, err := proto.Marshal(from)
-	check(err)
-	return data
-}
+func marshal(from proto.Message) []byte { return must(proto.Marshal(from)) }
 
 func unmarshal(data []byte, into proto.Message) { check(proto.Unmarshal(data, into)) }

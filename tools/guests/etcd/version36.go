@@ -27,11 +27,7 @@ func confChange(kind pb.ConfChangeType, id uint64) *pb.ConfChange {
 
 func nodeOf(change pb.ConfChangeSingle) uint64 { return change.NodeID }
 
-func marshal(from interface{ Marshal() ([]byte, error) }) []byte {
-	data, err := from.Marshal()
-	check(err)
-	return data
-}
+func marshal(from interface{ Marshal() ([]byte, error) }) []byte { return must(from.Marshal()) }
 
 func unmarshal(data []byte, into interface{ Unmarshal([]byte) error }) {
 	check(into.Unmarshal(data))
