@@ -7,7 +7,7 @@ import { readTracesWith } from './engine/read.js';
 import { parseReport } from './engine/report.js';
 import { Run } from './engine/run.js';
 import { stateHash } from './engine/state_hash.js';
-import { escapeUnsafe } from './engine/text.js';
+import { escapeUnsafe, textToBytes } from './engine/text.js';
 import { failureTitle } from './engine/verdict.js';
 import type { App } from './investigate/app.js';
 import { noReport, openRecording } from './live/recording.js';
@@ -32,11 +32,7 @@ let router: Router | undefined;
 
 function bytesOf(base64: string): Uint8Array {
   const native = (Uint8Array as { fromBase64?: (text: string) => Uint8Array }).fromBase64;
-  if (native) return native.call(Uint8Array, base64);
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i);
-  return bytes;
+  return native ? native.call(Uint8Array, base64) : textToBytes(atob(base64));
 }
 
 function fail(problem: unknown): void {

@@ -130,9 +130,7 @@ async function gesture(session, time, random) {
     const before = outcome.time - 1; // the step comes after all events that were visible
     assert.deepEqual(past(session.run, before), past(run, before), `the past of ${step} at ${time}`);
   } else {
-    const { line } = random.one(steps);
-    outcome = choice < 9 ? await session.remove(line) :
-      await session.change(line, offered(run, time, random));
+    outcome = await session.remove(random.one(steps).line);
   }
   if (outcome.problem !== undefined || random.below(5) > 0) return outcome.time ?? time;
   await session.undo();

@@ -119,7 +119,7 @@ export class Faults {
   private stateAt(seq: Seq): { seq: Seq; active: Fault[]; groups: number[][] } {
     if (this.known.seq === seq) return this.known;
     const active = this.all.filter((f) => f.lasts && f.on <= seq && (f.off === 0 || f.off > seq));
-    const partition = active.filter((fault) => fault.kind === 'partition').at(-1);
+    const partition = active.findLast((fault) => fault.kind === 'partition');
     const healed = partition ? this.healedNodes(partition, seq) : [];
     const groups = (partition?.groups ?? [])
       .map((group) => group.filter((node) => !healed.includes(node)))

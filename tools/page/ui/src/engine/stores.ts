@@ -46,7 +46,7 @@ export class Stores {
 
   // Returns keys and values. Don't modify them. For a stopped server, returns its last contents.
   at(node: number, seq: Seq): Map<string, string> {
-    const process = this.processes[node]?.filter(({ start }) => start <= seq).at(-1);
+    const process = this.processes[node]?.findLast(({ start }) => start <= seq);
     if (!process) return new Map();
     const reference = this.references[this.clusters.at(process.start)];
     process.copies[0] ??= this.after(reference, process.base);

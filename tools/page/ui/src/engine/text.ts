@@ -9,15 +9,21 @@ export function bytesToText(bytes: Uint8Array | undefined): string {
   return text;
 }
 
+// The inverse of bytesToText.
+export function textToBytes(text: string): Uint8Array<ArrayBuffer> {
+  const bytes = new Uint8Array(text.length);
+  for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i);
+  return bytes;
+}
+
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 // Returns text for display. Keeps valid UTF-8, but escapes control characters and characters that
 // change the writing direction. Follows sim/base/text.hpp.
 export function printable(text: string): string {
   if (/^[\x20-\x7e]*$/.test(text)) return text;
-  const bytes = Uint8Array.from(text, (character) => character.charCodeAt(0));
   try {
-    return escapeUnsafe(utf8.decode(bytes));
+    return escapeUnsafe(utf8.decode(textToBytes(text)));
   } catch {
     return text.replace(/[^\x20-\x7e]/g, hex);
   }

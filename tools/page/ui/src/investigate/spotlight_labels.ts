@@ -34,7 +34,7 @@ export function eventLabels(
   const { msg, node, op, peer, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
-    : events.filter((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]).at(-1);
+    : events.findLast((seq) => seq <= verdictEvent && time[seq] === time[verdictEvent]);
   // A client's request already has the label of its operation.
   const trigger = op[input] === 0 ? input || write : 0;
   const unlisted = [

@@ -75,7 +75,7 @@ export class TourPanel implements Steps {
   private stopOf({ events: [seq] }: TourStep): Seq {
     const { run } = this.model;
     if (run.kindName(seq) !== 'recovered') return seq;
-    return run.causes.sameStep(seq).filter((at) => run.kindName(at) === 'append').at(-1) ?? seq;
+    return run.causes.sameStep(seq).findLast((at) => run.kindName(at) === 'append') ?? seq;
   }
 
   row(index: number): StepRow {

@@ -195,13 +195,6 @@ export class Session {
     });
   }
 
-  // Replaces a step. Later steps stay.
-  change(line: number, step: string): Promise<Outcome> {
-    const id = this.shown.script.idOfLine(line);
-    return this.perform((shown) =>
-      changeScript(this.player, shown, shown.script.replace(id, step), id));
-  }
-
   remove(line: number): Promise<Outcome> {
     const id = this.shown.script.idOfLine(line);
     return this.perform((shown) => changeScript(this.player, shown, shown.script.remove(id)));

@@ -68,14 +68,13 @@ async function isOver(player: Player, script: Script, at: number): Promise<boole
   return startedSteps(run).length === trial.steps.length && !failedStep(report);
 }
 
-// Replaces the script but keeps all steps that can still run. The user wrote the step `own`.
-export async function changeScript(
-  player: Player, shown: Shown, script: Script, own = 0): Promise<Change> {
+// Replaces the script but keeps all steps that can still run.
+export async function changeScript(player: Player, shown: Shown, script: Script): Promise<Change> {
   const { until, end } = shown;
-  let { leftOut, ...played } = await player.playWhatRuns(script, { until }, own);
+  let { leftOut, ...played } = await player.playWhatRuns(script, { until });
   if (startedSteps(played.run).length < played.script.steps.length) {
     // Some steps start later than the run goes, so run all of them to see whether they can.
-    const whole = await player.playWhatRuns(played.script, {}, own);
+    const whole = await player.playWhatRuns(played.script, {});
     if (whole.leftOut.length > 0) played = await player.play(whole.script, { until });
     leftOut = [...leftOut, ...whole.leftOut];
   }

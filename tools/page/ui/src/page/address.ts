@@ -1,5 +1,6 @@
 // The URL's hash: which run the page shows, at which moment, and in which view. The view
 // Investigate adds its own options, see investigate/url.ts.
+import { bytesToText, textToBytes } from '../engine/text.js';
 
 export type ViewName = 'watch' | 'investigate';
 
@@ -57,17 +58,14 @@ const mostText = 1 << 20; // the language's limit for a file
 export async function packed(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate-raw'));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
+  return btoa(bytesToText(bytes)).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 }
 
 // Returns '' if the letters are damaged or hold too much.
 export async function unpacked(letters: string): Promise<string> {
   if (letters === '') return '';
   try {
-    const binary = atob(letters.replace(/-/g, '+').replace(/_/g, '/'));
-    const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
+    const bytes = textToBytes(atob(letters.replace(/-/g, '+').replace(/_/g, '/')));
     const reader = new Blob([bytes]).stream()
       .pipeThrough(new DecompressionStream('deflate-raw')).getReader();
     const parts: Uint8Array[] = [];
