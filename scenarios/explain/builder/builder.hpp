@@ -100,7 +100,7 @@ class ExplanationBuilder {
     Seq lost_at(NodeId server, EntryId entry, Seq after);
     std::vector<std::pair<Seq, EntryId>> commits_before(Seq seen);
 
-    // operations.cpp: operations that were executed more than once
+    // repetitions.cpp: operations that were executed more than once
     std::vector<const Call*> related_calls(const linearizability::Violation& violation) const;
     void add_repeated_executions(const linearizability::Violation& violation);
     void add_all_executions(Seq again);
@@ -113,6 +113,8 @@ class ExplanationBuilder {
     void add_real_time_order(const linearizability::Violation& violation,
                              std::vector<Statement>& statements);
     void add_operation(const Call& call);
+
+    // reads.cpp: answers without a log entry
     void add_read(Seq served);
     void add_successor(Seq served, Seq rival, std::vector<Statement>& statements);
     void add_active_partition(Seq seq);
@@ -219,6 +221,13 @@ const char* reason_of_refusal(std::uint64_t refusal);
 Statement election_at(const TraceIndex& trace, Seq election, Seq first_violation);
 // Tells each vote that another server gave the winner, with the ends of both logs.
 std::vector<Statement> votes_for(TraceIndex& trace, Seq election);
+
+// operations.cpp: the facts about an operation
+
+CitedEvent cite_call(const TraceIndex& trace, const Call& call);
+EventPattern executes(EntryId entry);
+// Returns the events with which the first server executed each entry of the operation, in order.
+std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call);
 
 // restarts.cpp: what a disk held, and what a server read back
 

@@ -1,4 +1,4 @@
-// Explains wrong answers, and the fates and retries of the operations behind them.
+// Explains wrong answers, and the fates of the operations behind them.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,7 +7,6 @@
 #include "kv/cluster/observers/phrases.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "scenarios/explain/builder/builder.hpp"
-#include "sim/trace/fault_events.hpp"
 
 namespace whitewater::kv {
 
@@ -17,14 +16,6 @@ namespace {
 
 constexpr std::size_t max_operations = 5;
 constexpr std::size_t max_orderings = 3;
-
-CitedEvent cite_call(const TraceIndex& trace, const Call& call) {
-    return trace.cite(call.invoke, does(call.client, TraceKind::invoke).of_operation(call.op));
-}
-
-EventPattern executes(EntryId entry) {
-    return does(nobody, TraceKind::applied).labeled(Effect::executed).of_entry(entry);
-}
 
 // Tells that one operation had returned before another was called.
 Statement precedes(const TraceIndex& trace, const Call& earlier, const Call& later) {
@@ -42,49 +33,6 @@ Statement precedes(const TraceIndex& trace, const Call& earlier, const Call& lat
                  : fmt::format("{} after {} had returned.", span_text(between), first));
 }
 
-// Returns true if the read was served on the arrival of a follower's reply that is older than it.
-bool follows_older_reply(const TraceIndex& trace, const Record& served) {
-    const Record& reply = trace.event(served.cause);
-    return reply.kind == Kind::deliver && reply.time == served.time &&
-           MessageKind{reply.label} == MessageKind::append_entries_reply &&
-           reply.msg < trace.call(served.op)->invoke;
-}
-
-// Blames a leader if the servers that it heard from between a read's call and its answer are no
-// majority, even with itself. Then nobody has confirmed that it still led.
-std::optional<Statement> unconfirmed_read(const TraceIndex& trace, const Record& served) {
-    const Call& call = *trace.call(served.op);
-    NodeSet heard;
-    for (Seq seq = call.invoke; seq < served.seq; ++seq)
-        if (const Record& event = trace.event(seq);
-            event.kind == Kind::deliver && event.node == served.node)
-            heard.insert(event.peer);
-    heard = heard & trace.servers();
-    const raft::Configuration members = trace.members(served.seq);
-    if (members.is_met_by(heard | NodeSet::of(served.node))) return std::nullopt;
-
-    Statement alone =
-        trace.about(served.seq, Topic::detail, does(served.node, TraceKind::read_served));
-    alone.cite(cite_call(trace, call));
-    for (const NodeId server : trace.servers() - heard)
-        alone.cite(none({Kind::deliver, served.node, server}, call.invoke, served.seq));
-    const std::string whom =
-        heard.is_empty() ? "from no other server" : "only from " + list_of(heard);
-    const NodeSet learners = heard & members.learners();
-    alone.remarks = {{served.node, "outdated leader"}};
-    alone.gist = fmt::format(
-        "{} answered a read although no majority had confirmed that it still led: since the "
-        "client's call, it had heard {}{}.",
-        name_of(served.node), whom, learners.is_empty() ? "" : ", and a learner has no vote");
-    alone.say(
-        fmt::format("Between the client's call and this answer, {} heard {}, so no majority "
-                    "confirmed that it was still leader.",
-                    name_of(served.node), whom));
-    if (learners.is_empty()) return alone;
-    return alone.say(fmt::format(" Replies from {} don't count, because a learner has no vote.",
-                                 list_of(learners)));
-}
-
 // A retried operation may have several entries. The one that was executed first counts or, if there
 // is none, the first one that a leader appended. Returns its proposal; 0 if there is none.
 Seq decisive_proposal(const TraceIndex& trace, const Call& call) {
@@ -97,7 +45,16 @@ Seq decisive_proposal(const TraceIndex& trace, const Call& call) {
     return best == call.proposals.end() ? 0 : *best;
 }
 
-// Returns the events with which the first server executed each entry of the operation, in order.
+}  // namespace
+
+CitedEvent cite_call(const TraceIndex& trace, const Call& call) {
+    return trace.cite(call.invoke, does(call.client, TraceKind::invoke).of_operation(call.op));
+}
+
+EventPattern executes(EntryId entry) {
+    return does(nobody, TraceKind::applied).labeled(Effect::executed).of_entry(entry);
+}
+
 std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call) {
     std::set<Seq> executions;
     for (const Seq proposed : call.proposals)
@@ -105,59 +62,6 @@ std::vector<Seq> executions_of(const TraceIndex& trace, const Call& call) {
     executions.erase(0);
     return {executions.begin(), executions.end()};
 }
-
-// Returns the last execution of a write among `calls` between two others, in time and in the log.
-Seq write_between(const TraceIndex& trace, const std::vector<const Call*>& calls,
-                  const Record& first, const Record& again) {
-    Seq last = 0;
-    for (const Call* call : calls) {
-        if (OperationKind{trace.event(call->invoke).label} == OperationKind::get) continue;
-        for (const Seq seq : executions_of(trace, *call))
-            if (const std::uint64_t index = trace.event(seq).a;
-                first.a < index && index < again.a && first.seq < seq && seq < again.seq)
-                last = std::max(last, seq);
-    }
-    return last;
-}
-
-// Blames the operation's last execution before the event `before`, unless it was the first one.
-// Also names the last write among `others` that took effect between the two.
-std::optional<Statement> repeated_execution(const TraceIndex& trace, const Call& call, Seq before,
-                                            const std::vector<const Call*>& others) {
-    std::vector<Seq> executions = executions_of(trace, call);
-    std::erase_if(executions, [&](Seq seq) { return seq >= before; });
-    if (executions.size() < 2) return std::nullopt;
-    const Record& again = trace.event(executions.back());
-    const Record& first = trace.event(executions[executions.size() - 2]);
-    if (first.a >= again.a) return std::nullopt;
-
-    Statement repeated(again.seq, Topic::consequence);
-    repeated.remarks = {{again.node, "applied it twice"}};
-    // Cites an execution, and returns its operation in words.
-    const auto execution = [&](const Record& event) {
-        const EntryId entry = entry_of(event);
-        const Call& executed = *trace.call(trace.operation_in(entry));
-        repeated.entries.push_back(entry);
-        repeated.cite(trace.cite(event.seq, executes(entry)))
-            .cite(some(does(nobody, TraceKind::proposed).of_entry(entry).of_operation(executed.op),
-                       0, event.seq));
-        return operation_text(executed.client, trace.request(executed.op));
-    };
-    const std::string operation = execution(again);
-    execution(first);
-    repeated.say(fmt::format(
-        "{} took effect again when {} executed it as {}. It had already taken effect as {}",
-        operation, name_of(again.node), name(entry_of(again)), name(entry_of(first))));
-    if (const Record& write = trace.event(write_between(trace, others, first, again));
-        write.seq != 0)
-        repeated.say(
-            fmt::format(", followed by {} as {}", execution(write), name(entry_of(write))));
-    return repeated.say(".").with_summary(
-        "{0.node} executed {0.request} again as {0.entry}, although it had taken effect as "
-        "{2.entry}.");
-}
-
-}  // namespace
 
 // Adds the contradicting operations, the servers that answered them, and the order that rules out a
 // linearization.
@@ -228,67 +132,6 @@ void ExplanationBuilder::add_operation(const Call& call) {
     const bool is_surprising = executions_of(trace_, call).empty() || fate.seq > call.result ||
                                !is_success(trace_.event(call.result));
     steps_.add(is_surprising ? detail : context, {fate});
-}
-
-// Adds the state of the server that answered a read without a log entry, and why it may have been
-// outdated.
-void ExplanationBuilder::add_read(Seq served) {
-    const Record& record = trace_.event(served);
-    std::vector<Statement> statements{trace_.happened(served), belief_at(trace_, served)};
-    const CitedState state = trace_.state(record.node, served);
-    const std::optional<Statement> early = no_commit_in_term(trace_, served);
-    if (early && term_it_led(trace_, served) == Term{}) statements.push_back(*early);
-    // A leader may answer a read that began before its successor was elected. And a follower's
-    // answer rests on its leader's read index, whatever its own term is.
-    const std::vector<Seq>& elections = trace_.elections();
-    const auto rival = std::find_if(elections.rbegin(), elections.rend(), [&](Seq seq) {
-        const Record& won = trace_.event(seq);
-        return seq < trace_.call(record.op)->invoke && won.node != record.node &&
-               won.term > state.term.value;
-    });
-    if (rival != elections.rend() && state.role == raft::Role::leader)
-        add_successor(served, *rival, statements);
-    steps_.add(essential, std::move(statements));
-}
-
-// Tells that another server had won the election `rival` before a leader served a read, and why the
-// leader didn't notice.
-void ExplanationBuilder::add_successor(Seq served, Seq rival, std::vector<Statement>& statements) {
-    const Record& read = trace_.event(served);
-    const Record& won = trace_.event(rival);
-    Statement deposed = trace_.about(served, Topic::detail);
-    deposed.say(fmt::format("But {} earlier, ", span_text(read.time - won.time)))
-        .add("{0.node} had become leader of term {0.term}.",
-             {trace_.cite(rival, wins(won.node, Term{won.term}))});
-    // A read before the leader's first commit is the more telling mistake.
-    if (statements.back().gist.empty())
-        deposed.gist =
-            fmt::format("{} answered a read{}, although {} had become leader of term {} by then.",
-                        name_of(read.node),
-                        follows_older_reply(trace_, read)
-                            ? " on a reply that had been sent before the read began"
-                            : "",
-                        name_of(won.node), Term{won.term});
-    statements.push_back(deposed);
-    add_active_partition(served);
-    add_lease(read.node, served);
-    std::optional<Statement> support = unconfirmed_read(trace_, read);
-    if (!support) support = confirmations_at(trace_, served);
-    if (support) statements.push_back(*support);
-    add_election(rival, detail);
-}
-
-// Adds the partition that was active at the event, if any.
-void ExplanationBuilder::add_active_partition(Seq seq) {
-    std::vector<std::uint64_t> ended;
-    for (Seq at = seq; at >= 1; --at) {
-        const Record& each = trace_.event(at);
-        if (each.kind == Kind::fault_off) ended.push_back(each.a);
-        const bool is_active = each.kind == Kind::fault_on &&
-                               sim::row_of(each).label == "partition" &&
-                               std::find(ended.begin(), ended.end(), each.a) == ended.end();
-        if (is_active) return add_event(detail, at);
-    }
 }
 
 // The fates of operations: whether they took effect, and why not.
@@ -425,108 +268,6 @@ Seq ExplanationBuilder::last_copy_lost_at(const Call& call) {
     for (const NodeId server : trace_.servers())
         if (is_held(server, trace_.last())) return 0;
     return lost;
-}
-
-// Operations that were executed more than once, because a retry was not recognized.
-
-// Adds each entry of the operation that was executed, when a leader appended it, and why the client
-// had sent its request again.
-void ExplanationBuilder::add_all_executions(Seq again) {
-    const Call* call = trace_.call(trace_.operation_in(entry_of(trace_.event(again))));
-    if (call == nullptr) return;
-    Seq before = 0;
-    for (const Seq proposed : call->proposals) {
-        const Seq executed = trace_.executed(entry_of(trace_.event(proposed)));
-        if (executed == 0 || executed > again) continue;
-        add_event(detail, proposed);
-        add_event(essential, executed);
-        if (before != 0) add_retry(*call, before, proposed);
-        before = proposed;
-    }
-    // Otherwise, the wrong answer is explained by this, too.
-    if (detected_.contradiction() != nullptr) return;
-    if (const auto repeated = repeated_execution(trace_, *call, again + 1, {}))
-        steps_.add(essential, {*repeated});
-}
-
-// Returns the event with which the client sent the request that the leader appended; 0 if the cause
-// of the proposal is something else.
-Seq ExplanationBuilder::request_of(Seq proposed) const {
-    const Seq cause = trace_.event(proposed).cause;
-    if (cause == 0 || trace_.event(cause).kind != Kind::deliver) return 0;
-    return trace_.event(cause).msg;
-}
-
-// Adds why the client sent the request of the second proposal although a leader had already
-// appended the first one.
-void ExplanationBuilder::add_retry(const Call& call, Seq first, Seq again) {
-    const Record& asked = trace_.event(request_of(first));
-    const Record& retried = trace_.event(request_of(again));
-    if (asked.seq == 0 || asked.seq >= retried.seq) return;
-    const auto is_answer = [&](const Record& event) {
-        return event.op == call.op && event.kind == Kind::deliver && event.peer == asked.peer;
-    };
-    if (trace_.previous(call.client, retried.seq, is_answer) > asked.seq) return;
-    const EventPattern asks = EventPattern{Kind::send, call.client}.of_operation(call.op);
-    const EventPattern answers{Kind::deliver, call.client, asked.peer};
-    Statement retry = trace_.about(retried.seq, Topic::detail, asks);
-    retry.cite(trace_.cite(asked.seq, asks))
-        .cite(none(answers.of_operation(call.op), asked.seq, retried.seq))
-        .say(fmt::format("{} sent {} again, to {}, because {} had not answered for {}.",
-                         name_of(call.client), quoted_request(trace_.request(call.op)),
-                         retried.peer == asked.peer ? "the same server" : name_of(retried.peer),
-                         name_of(asked.peer), span_text(retried.time - asked.time)));
-    const Seq lost = trace_.next(asked.peer, asked.seq, [&](const Record& event) {
-        return event.op == call.op && event.kind == Kind::drop && event.peer == call.client;
-    });
-    if (lost != 0 && lost < retried.seq)
-        retry.add(" {0.node}'s answer had been lost.",
-                  {trace_.cite(lost, EventPattern{Kind::drop})});
-    steps_.add(essential, {retry});
-}
-
-// Adds the event with which the same server had applied another entry of the same operation.
-void ExplanationBuilder::add_first_execution(Seq applied) {
-    const Record& again = trace_.event(applied);
-    const Call* call = trace_.call(trace_.operation_in(entry_of(again)));
-    if (call == nullptr) return;
-    for (const Seq proposed : call->proposals) {
-        const EntryId entry = entry_of(trace_.event(proposed));
-        const Seq before = trace_.next(again.node, 0, [&](const Record& each) {
-            return each.kind == again.kind && entry_of(each) == entry;
-        });
-        if (before != 0 && before < applied) return add_event(detail, before);
-    }
-}
-
-// Returns the contradicting operations, and the writes whose values they read or may have read.
-std::vector<const Call*> ExplanationBuilder::related_calls(
-    const linearizability::Violation& violation) const {
-    std::vector<const Call*> calls;
-    const auto note = [&](const Call* call) {
-        const bool is_new = std::find(calls.begin(), calls.end(), call) == calls.end();
-        if (call != nullptr && is_new) calls.push_back(call);
-    };
-    for (const OperationId op : violation.core) note(trace_.call(op));
-    for (const linearizability::Edge& edge : violation.edges) {
-        note(trace_.call(edge.from));
-        note(trace_.call(edge.to));
-    }
-    for (const OperationId op : violation.origins) note(trace_.call(op));
-    return calls;
-}
-
-// Adds the related operations that were executed again before the wrong answer.
-void ExplanationBuilder::add_repeated_executions(const linearizability::Violation& violation) {
-    const std::vector<const Call*> calls = related_calls(violation);
-    const Seq answered = trace_.call(violation.core.front())->result;
-    for (const Call* call : calls) {
-        const auto repeated = repeated_execution(trace_, *call, answered, calls);
-        if (!repeated) continue;
-        steps_.add(essential, {*repeated});
-        // Its entries begin with the later one.
-        add_retry(*call, proposed_at(repeated->entries[1]), proposed_at(repeated->entries[0]));
-    }
 }
 
 }  // namespace whitewater::kv

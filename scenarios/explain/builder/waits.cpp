@@ -17,7 +17,7 @@ namespace {
 
 // The outcome of the requests of one kind to one server: its last reply or, if there was none, the
 // last thing that happened to a request.
-struct Answer {
+struct Reception {
     // `silent` means no reply, and `answered` a reply that says neither yes nor no.
     enum class Fate : std::uint8_t { silent, lost, ignored, refused, granted, answered };
 
@@ -28,11 +28,11 @@ struct Answer {
 };
 
 // The requests that a node kept sending, with one answer for each peer.
-using RequestsByKind = std::map<MessageKind, std::vector<Answer>>;
+using RequestsByKind = std::map<MessageKind, std::vector<Reception>>;
 
-Answer::Fate outcome_of_reply(sim::Details reply) {
-    if (!reply.find(TraceDetail::outcome)) return Answer::Fate::answered;
-    return is_refusal(reply) ? Answer::Fate::refused : Answer::Fate::granted;
+Reception::Fate outcome_of_reply(sim::Details reply) {
+    if (!reply.find(TraceDetail::outcome)) return Reception::Fate::answered;
+    return is_refusal(reply) ? Reception::Fate::refused : Reception::Fate::granted;
 }
 
 constexpr std::size_t max_waiting = 7;
@@ -57,7 +57,7 @@ class Requests {
     void follow(const Record& event) {
         const auto kind = static_cast<MessageKind>(event.label);
         if (event.kind == Kind::send && event.node == sender_ && is_request(kind)) {
-            Answer& answer = answers_[{kind, event.peer}];
+            Reception& answer = answers_[{kind, event.peer}];
             answer.peer = event.peer;
             ++answer.sent;
         }
@@ -65,16 +65,16 @@ class Requests {
         // network that loses 4% doesn't explain why none of 200 requests was answered.
         if (event.kind == Kind::deliver && event.peer == sender_ &&
             answers_.contains({kind, event.node}) && reached_.insert({kind, event.node}).second)
-            note(kind, event.node, Answer::Fate::silent, 0);
+            note(kind, event.node, Reception::Fate::silent, 0);
         if (event.kind == Kind::drop && event.node == sender_ &&
             !reached_.contains({kind, event.peer}))
-            note(kind, event.peer, Answer::Fate::lost, /*reason=*/event.b);
+            note(kind, event.peer, Reception::Fate::lost, /*reason=*/event.b);
         if (event.kind == Kind::deliver && event.node == sender_) follow_reply(event);
         // The label of an `ignored` event is the reason. Its cause is the arrival, which has the
         // message's kind.
         if (trace_.is(event.seq, TraceKind::ignored) && event.peer == sender_ && event.cause != 0)
             note(static_cast<MessageKind>(trace_.event(event.cause).label), event.node,
-                 Answer::Fate::ignored, event.label);
+                 Reception::Fate::ignored, event.label);
     }
 
     RequestsByKind all() const {
@@ -97,17 +97,18 @@ class Requests {
 
     // Records the latest outcome of the requests to `peer`. After a reply, only another reply
     // replaces it, because a refusal explains more than a later loss.
-    void note(MessageKind kind, NodeId peer, Answer::Fate fate, std::uint64_t reason) {
+    void note(MessageKind kind, NodeId peer, Reception::Fate fate, std::uint64_t reason) {
         const auto known = answers_.find({kind, peer});
         if (known == answers_.end()) return;
-        if (known->second.fate >= Answer::Fate::refused && fate < Answer::Fate::refused) return;
+        if (known->second.fate >= Reception::Fate::refused && fate < Reception::Fate::refused)
+            return;
         known->second.fate = fate;
         known->second.reason = static_cast<std::uint8_t>(reason);
     }
 
     const TraceIndex& trace_;
     NodeId sender_;
-    std::map<std::pair<MessageKind, NodeId>, Answer> answers_;
+    std::map<std::pair<MessageKind, NodeId>, Reception> answers_;
     std::set<std::pair<MessageKind, NodeId>> reached_;
 };
 
@@ -122,25 +123,25 @@ const char* reason_to_ignore(std::uint64_t reason) {
 
 // Returns a clause on what became of a waiting server's requests to `peers`, such as "n2 and n3
 // were down". All of `peers` have the outcome of `answer`.
-std::string outcome_clause(MessageKind kind, const Answer& answer, NodeSet peers) {
+std::string outcome_clause(MessageKind kind, const Reception& answer, NodeSet peers) {
     const std::string names = list_of(peers);
     switch (answer.fate) {
-        case Answer::Fate::lost:
+        case Reception::Fate::lost:
             if (answer.reason != static_cast<std::uint8_t>(sim::DropCause::down))
                 return "those to " + names + " were lost";
             return fmt::format("{} {} down", names, peers.size() == 1 ? "was" : "were");
-        case Answer::Fate::ignored:
+        case Reception::Fate::ignored:
             return fmt::format("{} ignored them{}", names, reason_to_ignore(answer.reason));
-        case Answer::Fate::refused:
+        case Reception::Fate::refused:
             return fmt::format("{} refused in the end{}", names, reason_of_refusal(answer.reason));
-        case Answer::Fate::granted:
+        case Reception::Fate::granted:
             if (kind == MessageKind::request) return names + " answered";
             // A follower also says yes to a snapshot that it ignores.
             if (kind == MessageKind::install_snapshot) return names + " answered";
             return names + (is_replication(kind) ? " accepted at least one" : " said yes");
-        case Answer::Fate::answered:
+        case Reception::Fate::answered:
             return names + " answered";
-        case Answer::Fate::silent:
+        case Reception::Fate::silent:
             break;
     }
     return "no reply to those came from " + names;
@@ -149,14 +150,14 @@ std::string outcome_clause(MessageKind kind, const Answer& answer, NodeSet peers
 // Sums up a node's requests of one kind, as in "asked for votes 12 times: n2 refused; n3 was down".
 // Peers with the same outcome share a clause. A client's requests are added up, because it asks one
 // server at a time. A server asks all peers at once, so its highest count is given.
-std::string requests_phrase(MessageKind kind, const std::vector<Answer>& answers) {
+std::string requests_phrase(MessageKind kind, const std::vector<Reception>& answers) {
     std::uint64_t count = 0;
     std::string outcomes;
     NodeSet described;
-    for (const Answer& answer : answers) {
+    for (const Reception& answer : answers) {
         count = kind == MessageKind::request ? count + answer.sent : std::max(count, answer.sent);
         NodeSet alike;
-        for (const Answer& other : answers)
+        for (const Reception& other : answers)
             if (other.fate == answer.fate && other.reason == answer.reason)
                 alike.insert(other.peer);
         if (described.contains(answer.peer)) continue;
@@ -194,9 +195,9 @@ Statement wait_of(const TraceIndex& trace, NodeId node, Seq since) {
     std::vector<std::string> phrases;
     for (const auto& [kind, answers] : requests) {
         phrases.push_back(requests_phrase(kind, answers));
-        for (const Answer& answer : answers) {
+        for (const Reception& answer : answers) {
             wait.cite(EventCount{sends(node, kind).with(answer.peer), since, last, answer.sent});
-            if (answer.fate >= Answer::Fate::refused)
+            if (answer.fate >= Reception::Fate::refused)
                 wait.cite(some({Kind::deliver, node, answer.peer}, since, last));
         }
     }
@@ -222,12 +223,12 @@ void add_stuck_follower(TraceIndex& trace, const Statement& wait, Seq since, Ste
     const NodeId leader = trace.event(wait.seq).node;
     const Index leader_last = trace.server(leader, trace.last()).last;
     for (const auto& [kind, answers] : requests_of(trace, leader, since)) {
-        for (const Answer& answer : answers) {
+        for (const Reception& answer : answers) {
             const Index follower_last = trace.server(answer.peer, trace.last()).last;
             // The outcomes after `refused` are `granted` and `answered`.
             const bool is_stuck =
-                answer.fate == Answer::Fate::refused ||
-                (answer.fate > Answer::Fate::refused && follower_last < leader_last);
+                answer.fate == Reception::Fate::refused ||
+                (answer.fate > Reception::Fate::refused && follower_last < leader_last);
             if (!is_replication(kind) || !is_stuck) continue;
             std::vector<Statement> told{wait};
             // etcd's raft answers a snapshot with a message of another kind.
