@@ -15,8 +15,7 @@ Findings broken_dependencies(const SourceFile& file);
 // features that some of our compilers don't support.
 Findings banned_words(const SourceFile& file);
 
-// Vague names (Manager, Util, Helper, Impl, get_, do_) and boolean parameters.
-Findings vague_names(const SourceFile& file);
+// Parameters of the type bool, which a call doesn't explain.
 Findings boolean_parameters(const SourceFile& file);
 
 // Names that stand for two types at namespace scope, even in different or unnamed namespaces. The
@@ -31,14 +30,6 @@ Findings long_files(const SourceFile& file);
 
 // Folders with more than 30 sources in the world of sim/, and in kv, scenarios, and tools.
 Findings full_folders(const std::vector<SourceFile>& files);
-
-// Comments and strings that use outdated words or British spelling, and comments that open with a
-// word such as "Whoever", which hides who does what.
-Findings outdated_english(const SourceFile& file);
-
-// References to bugs by a letter and a number, which only a catalog that readers don't have
-// explains.
-Findings bug_numbers(const SourceFile& file);
 
 // Files that don't open with a sentence that says what they are.
 Findings missing_opening_sentence(const SourceFile& file);

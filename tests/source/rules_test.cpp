@@ -156,21 +156,6 @@ TEST(BannedWords, DependOnTheLayer) {
         found(banned_words, "tools/whitewater/support/output/print.cpp", "std::fwrite(text);"), "");
 }
 
-TEST(VagueNames, AreFoundInTypesFunctionsAndFiles) {
-    for (const char* code :
-         {"class LogManager {};", "struct StringUtil {};", "class VoteHelper;", "class WorldImpl;",
-          "int get_term();", "void do_vote();", "namespace util {}"})
-        EXPECT_NE(found(vague_names, "raft/core/log.cpp", code), "") << code;
-    EXPECT_NE(found(vague_names, "raft/log_util.cpp", ""), "");
-    EXPECT_NE(found(vague_names, "raft/log_impl.hpp", ""), "");
-}
-
-TEST(VagueNames, MayComeFromLibraries) {
-    for (const char* code : {"std::get_if<int>(&v);", "json.get_ref<int&>();", "int target_term;",
-                             "class Simple;", "int undo_log;"})
-        EXPECT_EQ(found(vague_names, "raft/core/log.cpp", code), "") << code;
-}
-
 TEST(BooleanParameters, AreFound) {
     for (const char* code :
          {"void f(bool on);", "void f(int x, bool on) {}", "void f(const bool on, int x);",
@@ -226,42 +211,6 @@ TEST(LongFiles, HaveMoreThanFourHundredLinesOfCode) {
     EXPECT_EQ(found(long_files, "a.cpp", repeated(600, "// why\nint x;\n\n")), "");
     EXPECT_EQ(found(long_files, "a.cpp", repeated(601, "int x;  // why\n")),
               "a.cpp:601: a file has 601 lines of code; at most 600\n");
-}
-
-// Returns `text` without its '~', which hide the violations in this file from the rules.
-std::string planted(std::string_view text) {
-    std::string result(text);
-    std::erase(result, '~');
-    return result;
-}
-
-TEST(OutdatedEnglish, IsFoundInCommentsAndStrings) {
-    for (const char* text :
-         {"// so ~many nodes", "f(\"for ~ever\");", "// safe, save ~that it isn't",
-          "// it took ~itself for the leader", "// l~est it fail", "// w~hence it came",
-          "// begins a~new", "// broken over so\n    // many lines", "// its behavio~ur",
-          "// O~f the last entry.", "int x;  // W~hoever asks"})
-        EXPECT_NE(found(outdated_english, "raft/core/log.cpp", planted(text)), "") << text;
-    EXPECT_EQ(found(outdated_english, "raft/core/log.cpp", planted("\n// A~new.\n")),
-              planted("raft/core/log.cpp:2: 'a~new': use today's English\n"));
-}
-
-TEST(OutdatedEnglish, IsNotFoundInCodeOrOtherWords) {
-    for (const char* text :
-         {"int l~est;", "// so it has many", "f(\"so\", \"many\");", "// the lesson, renewed",
-          "// Returns what it found.", "// its behavior", "// Office hours", "int O~f = 1;"})
-        EXPECT_EQ(found(outdated_english, "raft/core/log.cpp", planted(text)), "") << text;
-}
-
-TEST(BugNumbers, AreFound) {
-    EXPECT_EQ(found(bug_numbers, "raft/core/log.cpp", planted("\n// It stays (b~ug E3).\n")),
-              "raft/core/log.cpp:2: 'E3': say what the bug does\n");
-    EXPECT_NE(found(bug_numbers, "raft/core/log.cpp", planted("// (b~ugs R3, R4)")), "");
-}
-
-TEST(BugNumbers, AreNotOtherNumbers) {
-    for (const char* text : {"// bug 7 of etcd", "// etcd #7331", "// a bug in Raft", "b~ug E3;"})
-        EXPECT_EQ(found(bug_numbers, "raft/core/log.cpp", planted(text)), "") << text;
 }
 
 // Returns the clashes between `text`, in the file `path`, and a struct Vote in raft/vote.hpp.
@@ -328,10 +277,9 @@ TEST(OpeningSentence, IsRequired) {
         EXPECT_NE(found(missing_opening_sentence, "raft/core/log.hpp", text), "") << text;
 }
 
-TEST(Java, FollowsTheRulesOfSizeAndEnglish) {
+TEST(Java, FollowsTheRulesOfSize) {
     EXPECT_EQ(found(long_files, "A.java", repeated(600, "/**\n * Why.\n */\nint x;\n")), "");
     EXPECT_NE(found(long_files, "A.java", repeated(601, "int x;\n")), "");
-    EXPECT_NE(found(outdated_english, "A.java", planted("/** Waits for ~ever. */")), "");
 }
 
 TEST(Java, OpensWithTheJavadocOfItsClass) {

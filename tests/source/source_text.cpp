@@ -14,14 +14,6 @@ std::string to_text(const Findings& findings) {
     return text;
 }
 
-std::string prose_of(std::string_view text) {
-    const std::string code = code_of(text);
-    std::string prose(text);
-    for (std::size_t i = 0; i < text.size(); ++i)
-        if (code[i] != ' ' && code[i] != '\n') prose[i] = '|';
-    return prose;
-}
-
 int line_at(std::string_view text, std::size_t offset) {
     const auto end = text.begin() + static_cast<std::ptrdiff_t>(std::min(offset, text.size()));
     return 1 + static_cast<int>(std::count(text.begin(), end, '\n'));

@@ -26,10 +26,6 @@ using Findings = std::vector<Finding>;
 // Returns one line "path:line: message" per finding.
 std::string to_text(const Findings& findings);
 
-// Returns the opposite of code_of(): only comments, the insides of literals, and preprocessor
-// lines. Code is replaced by '|'; white space stays where it was.
-std::string prose_of(std::string_view text);
-
 // Returns the number of the line with the character at `offset`, starting at 1.
 int line_at(std::string_view text, std::size_t offset);
 

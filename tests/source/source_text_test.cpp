@@ -42,10 +42,6 @@ TEST(CodeOf, KeepsEveryCharacterInItsPlace) {
     EXPECT_EQ(code_of(text), "a     \n    \" \" d     \nf");
 }
 
-TEST(ProseOf, KeepsWhatCodeOfBlanks) {
-    EXPECT_EQ(prose_of("a(\"b c\"); // d\ne"), "|||b c||| // d\n|");
-}
-
 TEST(WordsOf, JoinsNamespacesAndCountsLines) {
     const std::vector<Word> words = words_of("std::hash<int> x;\n::now a::b::c");
     ASSERT_EQ(words.size(), 8U);

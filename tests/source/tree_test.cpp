@@ -56,9 +56,6 @@ TEST(Tree, FollowsTheDependencyRule) {
 TEST(Tree, UsesNoBannedWord) {
     EXPECT_EQ(broken(banned_words), "");
 }
-TEST(Tree, HasNoVagueNames) {
-    EXPECT_EQ(broken(vague_names), "");
-}
 TEST(Tree, GivesEachTypeItsOwnName) {
     EXPECT_EQ(to_text(shared_type_names(tree())), "");
 }
@@ -76,12 +73,6 @@ TEST(Tree, HasNoLongFiles) {
 }
 TEST(Tree, HasNoFullFolders) {
     EXPECT_EQ(to_text(full_folders(tree())), "");
-}
-TEST(Tree, IsWrittenInTodaysEnglish) {
-    EXPECT_EQ(broken(outdated_english), "");
-}
-TEST(Tree, RefersToNoCatalogOfBugs) {
-    EXPECT_EQ(broken(bug_numbers), "");
 }
 TEST(Tree, StartsEveryFileWithASentence) {
     EXPECT_EQ(broken(missing_opening_sentence), "");

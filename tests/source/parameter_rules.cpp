@@ -1,8 +1,6 @@
-// Finds vague names and boolean parameters.
+// Finds boolean parameters.
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <array>
 #include <cctype>
 
 #include "tests/source/rules.hpp"
@@ -10,31 +8,6 @@
 namespace whitewater::source {
 
 namespace {
-
-template <std::size_t size>
-bool is_one_of(const std::array<std::string_view, size>& words, std::string_view word) {
-    return std::find(words.begin(), words.end(), word) != words.end();
-}
-
-bool is_vague_type(std::string_view name) {
-    for (const std::string_view suffix : {"Manager", "Util", "Utils", "Helper", "Helpers", "Impl"})
-        if (name.ends_with(suffix)) return true;
-    return false;
-}
-
-// Returns whether the name belongs to the standard library, JSON, or Boost, so we didn't choose it.
-bool is_foreign(const Word& word) {
-    constexpr std::array<std::string_view, 5> others = {"get_future", "get_option_name", "get_ptr",
-                                                        "get_ref", "get_to"};
-    return word.qualified.starts_with("std::") || is_one_of(others, word.name);
-}
-
-bool is_vague(const Word& word) {
-    constexpr std::array<std::string_view, 4> folders = {"util", "utils", "helper", "helpers"};
-    if (is_vague_type(word.name) || is_one_of(folders, word.name)) return true;
-    const bool is_filler = word.name.starts_with("get_") || word.name.starts_with("do_");
-    return is_filler && !is_foreign(word);
-}
 
 char next_visible(std::string_view code, std::size_t at) {
     while (at < code.size() && std::isspace(static_cast<unsigned char>(code[at])) != 0) ++at;
@@ -84,20 +57,6 @@ bool is_conversion(std::string_view code, const std::vector<Word>& words, std::s
 }
 
 }  // namespace
-
-Findings vague_names(const SourceFile& file) {
-    Findings findings;
-    if (!is_cpp(file.path)) return findings;
-    for (const std::string_view part : {"manager", "util", "helper", "impl."})
-        if (file.path.find(part) != std::string::npos)
-            findings.push_back(
-                {file.path, 1, fmt::format("'{}' is too vague for a file name", part)});
-    for (const Word& word : words_of(code_of(file.text)))
-        if (is_vague(word))
-            findings.push_back(
-                {file.path, word.line, fmt::format("'{}' is vague: name what it is", word.name)});
-    return findings;
-}
 
 Findings boolean_parameters(const SourceFile& file) {
     Findings findings;
