@@ -35,7 +35,7 @@ std::string command_without_comment(const FailureOrigin& origin, const std::stri
     if (origin.needs_test) return origin.test_command;
     std::string command = fmt::format("whitewater run {} --seed {}{}", shell_word(file), seed,
                                       option_words(origin.options));
-    if (origin.source.is_empty()) return command + origin.replay_option;
+    if (origin.source.is_empty()) return command + origin.raft_option;
     command += " " + raft_words(origin.source);
     for (const std::string& flag : origin.raft_flags) command += " " + flag;
     return command;
@@ -332,7 +332,7 @@ std::string FolderWriter::report_of(const RecordedRun& run, ReportContext contex
     // A name such as @etcd is no path, and works in any directory.
     context.has_paths =
         !source.is_empty() && (!source.file.starts_with('@') || !source.checkout.empty());
-    context.replay_option = failure_origin_.replay_option;
+    context.raft_option = failure_origin_.raft_option;
     context.is_for_student = failure_origin_.is_course_lab;
     // The report then tells the user to run the test with the folder.
     if (failure_origin_.needs_test) context.scenario_file.clear();

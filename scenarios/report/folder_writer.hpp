@@ -32,7 +32,7 @@ struct FailureOrigin {
     // The IDs in `options.known` that no user has declared. They are other failures of the run,
     // which would hide this one.
     std::set<std::string> behind{};
-    std::string replay_option{};  // what `replay FOLDER` needs to select the Raft, after a space
+    std::string raft_option{};  // what a command needs to select the Raft, after a space
 };
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.

@@ -278,10 +278,10 @@ class ReportText {
         // A broken rule's report may describe the run with its harm, whose files are in harm/.
         const std::string folder = context_.rule_id.empty() ? "." : failure_files::harm;
         // The paths of the Raft start where the search ran.
-        const bool needs_paths = context_.has_paths && !context_.replay_option.empty();
+        const bool needs_paths = context_.has_paths && !context_.raft_option.empty();
         const std::string from_search = context_.rule_id.empty() ? "FOLDER" : "FOLDER/" + folder;
         const std::string replay =
-            "whitewater replay " + (needs_paths ? from_search : folder) + context_.replay_option;
+            "whitewater replay " + (needs_paths ? from_search : folder) + context_.raft_option;
         std::string replay_commands = replay + " --explain\n";
         if (!run_.calls.empty()) replay_commands += replay + " --debug\n";
         std::string in_folder =

@@ -12,11 +12,11 @@ namespace whitewater::scenarios {
 struct ReportContext {
     std::string scenario_file;  // the file that `command` runs; empty: it takes the folder
     std::string scenario_text;
-    std::string command{};        // the command line that repeats the failure
-    bool has_paths = false;       // the command names files of the Raft, so its directory matters
-    std::string replay_option{};  // as in FailureOrigin
-    bool is_shrunk = true;        // false: this is the run as it was found
-    std::string cutoff{};         // says why the shrinking is incomplete; may be empty
+    std::string command{};      // the command line that repeats the failure
+    bool has_paths = false;     // the command names files of the Raft, so its directory matters
+    std::string raft_option{};  // as in FailureOrigin
+    bool is_shrunk = true;      // false: this is the run as it was found
+    std::string cutoff{};       // says why the shrinking is incomplete; may be empty
     // A sentence saying that no run was found in which the broken rule does damage, or "".
     std::string harm_note{};
     // The ID of the damage that a broken rule led to in this run; may be empty.

@@ -59,8 +59,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task)) return *code;
     const std::string resume_command =
-        fmt::format("whitewater explore --resume {}{}", shell_word(folder.path()),
-                    options.guest ? " " + options.guest->option() : options.replay_option);
+        "whitewater explore --resume " + shell_word(folder.path()) + options.raft_option;
     if (pipeline.store().unshrunk() > 0 && !options.is_interrupted())
         print_err(
             "time ran out before {} of the failures could be shrunk; to shrink them, run\n  {}\n",

@@ -124,16 +124,18 @@ std::vector<FoundCause> Pipeline::find_saved_causes() {
     return causes_in(summary_, folder_of, classifier_, ExamplePreference::saved);
 }
 
-void Pipeline::write_page(Summary::Stage stage) {
+void Pipeline::write_page() {
+    using enum Summary::Stage;
     line_.clear();
-    if (options_.page) options_.page->write(summary_.page(stage));
+    if (options_.page) options_.page->write(summary_.page(summary_.digest(running), running));
 }
 
 int Pipeline::finish(const Digest& digest, const DigestOptions& options) {
     store_.remove_unlisted(digest);
-    write_page(Summary::Stage::ended);
+    line_.clear();
+    options_.page->write(summary_.page(digest, Summary::Stage::ended));
     options_.page->announce();
-    const int code = summary_.finish(options.junit_file);
+    const int code = summary_.finish();
     publish(digest, options);
     return code;
 }

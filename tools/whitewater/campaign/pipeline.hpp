@@ -50,9 +50,10 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     using Amendment =
         std::function<void(const std::vector<FoundCause>&, std::vector<ListedFailure>&)>;
     Digest summarize(const std::function<bool()>& has_time, const Amendment& amend = {});
-    // Writes the HTML page and JUnit, prints the summary, and returns the exit code.
+    // Writes the summary in each of its forms, including the page, and returns the exit code.
     int finish(const Digest& digest, const DigestOptions& options);
-    void write_page(Summary::Stage stage = Summary::Stage::running);
+    // Writes the page of the unfinished campaign.
+    void write_page();
 
     WorkerVariants& variants() { return variants_; }
     scenarios::FailureClassifier& classifier() { return classifier_; }

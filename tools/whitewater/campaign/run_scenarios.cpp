@@ -54,9 +54,10 @@ class Runner final : RunSource {
         while (store_.unshrunk() > 0 && !options_.is_interrupted()) store_.shrink_most_severe();
         if (const std::string names = files_.unwritten_files(); !names.empty())
             print_err("did not write {} because no run failed\n", names);
-        const int code = summary_.finish(options_.junit_file);
-        write_markdown(completed(summary_.digest()), options_);
-        print_digest(completed(prints_runs() ? summary_.digest_after_runs() : summary_.digest()),
+        const int code = summary_.finish();
+        const Digest digest = summary_.digest();
+        write_summary_files(completed(digest), options_);
+        print_digest(completed(prints_runs() ? summary_.without_printed(digest) : digest),
                      options_);
         return code;
     }

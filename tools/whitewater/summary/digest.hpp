@@ -1,9 +1,11 @@
-// The result of many runs as plain data, and its forms for a terminal, a pull request, and a
-// program. Any string may come from a guest or a damaged file, so each form escapes it.
+// The result of many runs as plain data, and its forms for a terminal, a pull request, a CI server,
+// and a program. The page of a search shows it, too. Any string may come from a guest or a damaged
+// file, so each form escapes it.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <set>
@@ -45,7 +47,7 @@ struct ListedFailure {
     std::vector<std::string> needs{};      // what the failure needs, such as "a snapshot"
     std::uint64_t runs = 0;   // the runs that have it; 0 also if only all runs together show it
     std::string first_run{};  // "seed 3 of X"
-    std::string command{};    // repeats the first run
+    std::string command{};    // repeats the first run, and needs no folder
     std::string folder{};
     std::string harm{};    // what the broken rule leads to, such as a lost write
     std::string reason{};  // why it is known
@@ -63,6 +65,9 @@ struct ListedFailure {
     std::vector<std::string> later_ids{};   // of the failures that came after this one
     std::optional<LaterHarm> later_harm{};  // the worst of them, if it is worse than `finding`
     bool is_of_bug_list = false;  // `known-bugs` names it, so a brief summary has only one line
+    std::string scenario{};       // that of the first run; empty if it concerns the whole campaign
+    // For those of `other_scenarios` that have one: the command that repeats its first run there.
+    std::map<std::string, std::string> other_commands{};
 
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
@@ -79,6 +84,17 @@ struct ListedRemark {
     std::string sentence;
     std::uint64_t runs = 0;  // 0: it is about all runs together
     std::string first_run{};
+    std::string command{};  // for advice: repeats the first run
+};
+
+// What became of one scenario, apart from its failures.
+struct ListedScenario {
+    std::string name;
+    std::string why_skipped{};     // why it hasn't passed, even if no failure names it
+    std::uint64_t ended_runs = 0;  // those that a known failure has cut short
+    bool has_passed_run = false;
+    std::string notes{};  // lines on its advice, and on what it didn't check
+    Duration time{};      // real time
 };
 
 // Something that the Raft can do, but that no run did, or that Whitewater couldn't see.
@@ -109,7 +125,9 @@ struct Digest {
     scenarios::Verdict verdict{};
     std::string totals{};  // the counts that follow the verdict in the last line
 
-    // Only JSON has these. People get them as notes, details, and totals.
+    // The text and the Markdown have these only as notes, details, and totals.
+    std::string raft_name{};  // without its version; empty for our own Raft
+    std::vector<ListedScenario> by_scenario{};
     std::uint64_t runs = 0;
     std::uint64_t failed = 0;
     std::vector<std::string> checked{};
@@ -156,6 +174,7 @@ std::string abbreviated_list(const std::vector<std::string>& items, std::size_t 
 std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);
 // Returns GitHub's Markdown, in fewer than the 65,536 bytes that a comment may have.
 std::string to_markdown(const Digest& digest);
+std::string to_junit(const Digest& digest);
 nlohmann::ordered_json to_json(const Digest& digest);
 
 }  // namespace whitewater::tools

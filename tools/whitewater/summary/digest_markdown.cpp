@@ -16,7 +16,6 @@ using scenarios::markdown_escaped;
 constexpr std::size_t max_failures_bytes = 32'000;
 constexpr std::size_t max_known_bytes = 10'000;
 constexpr std::size_t max_notes_bytes = 4'000;
-constexpr std::size_t max_details_bytes = 12'000;
 constexpr std::size_t max_difference_bytes = 3'000;
 constexpr std::size_t max_command_bytes = 2'000;
 
@@ -106,7 +105,8 @@ std::string join_within_limit(const std::vector<std::string>& parts, std::size_t
 
 // Returns the summary for a pull request. A failure that needs attention gets a section, a known,
 // gone, or fixed one a row of a table, and all old ones share a note. Each part has a limit, so
-// that the whole fits into a comment on GitHub.
+// that the whole fits into a comment on GitHub. It leaves the details to --verbose and report.txt,
+// so that a pass takes only a few lines.
 std::string to_markdown(const Digest& digest) {
     std::vector<std::string> sections;
     std::vector<std::string> rows;
@@ -120,7 +120,7 @@ std::string to_markdown(const Digest& digest) {
     if (const std::string old = old_failures_line(digest.failures); !old.empty())
         notes.push_back(markdown_line("pre-existing (the base fails, too): " + old));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
-    for (const std::string& line : untried_lines(digest, Length::complete))
+    for (const std::string& line : untried_lines(digest, Length::brief))
         notes.push_back(markdown_line(line));
 
     std::string text =
@@ -131,9 +131,7 @@ std::string to_markdown(const Digest& digest) {
         text += "\n| Status | Failure | ID | Runs | Reason |\n|---|---|---|--:|---|\n" +
                 join_within_limit(rows, max_known_bytes);
     if (!notes.empty()) text += "\n### Notes\n\n" + join_within_limit(notes, max_notes_bytes);
-    if (digest.details.empty()) return text;
-    return text + "\n<details><summary>Details</summary>\n\n" +
-           fenced("text", digest.details, max_details_bytes) + "\n</details>\n";
+    return text;
 }
 
 }  // namespace whitewater::tools

@@ -1,4 +1,4 @@
-// Prints a command's final summary, and writes it as Markdown.
+// Prints a command's final summary, and writes it as Markdown and JUnit.
 #include "tools/whitewater/summary/digest_output.hpp"
 
 #include <unistd.h>
@@ -59,7 +59,8 @@ DigestOptions digest_options_in(const Parsed& parsed) {
             .junit_file = text_of(parsed, "junit")};
 }
 
-void write_markdown(const Digest& digest, const DigestOptions& options) {
+void write_summary_files(const Digest& digest, const DigestOptions& options) {
+    if (!options.junit_file.empty()) write_file(options.junit_file, to_junit(digest));
     const std::string& file = options.markdown_file;
     if (file.empty()) return;
     const char* const step_summary = std::getenv("GITHUB_STEP_SUMMARY");
@@ -79,7 +80,7 @@ void print_digest(Digest digest, const DigestOptions& options) {
 }
 
 void publish(const Digest& digest, const DigestOptions& options) {
-    write_markdown(digest, options);
+    write_summary_files(digest, options);
     print_digest(digest, options);
     if (options.json) print_json_lines(scenarios::json_line(to_json(digest)));
 }

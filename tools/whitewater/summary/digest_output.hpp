@@ -1,4 +1,4 @@
-// Defines --verbose, --json, and --markdown, which choose the forms of a command's final summary.
+// Defines --verbose, --json, --markdown, and --junit, which choose the forms of a final summary.
 #pragma once
 
 #include <string>
@@ -24,12 +24,12 @@ void add_digest_options(boost::program_options::options_description& options,
 // Returns the values of the options for the summary, or defaults for those that the command lacks.
 DigestOptions digest_options_in(const Parsed& parsed);
 
-// Writes the Markdown file, if there is one. The file that GITHUB_STEP_SUMMARY names keeps what it
-// has, because other commands of the step may have written to it.
-void write_markdown(const Digest& digest, const DigestOptions& options);
+// Writes the JUnit and Markdown files that the options name. The file that GITHUB_STEP_SUMMARY
+// names keeps what it has, because other commands of the step may have written to it.
+void write_summary_files(const Digest& digest, const DigestOptions& options);
 // Prints the text for people; with --json, on standard error.
 void print_digest(Digest digest, const DigestOptions& options);
-// Calls write_markdown() and print_digest(). With --json, also prints the JSON.
+// Calls write_summary_files() and print_digest(). With --json, also prints the JSON.
 void publish(const Digest& digest, const DigestOptions& options);
 
 }  // namespace whitewater::tools

@@ -1,11 +1,14 @@
-// The elements of a JUnit file.
+// Writes the elements of a JUnit file, and turns a summary into its test cases.
 #include "tools/whitewater/summary/junit.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
+#include "scenarios/verdict/run_result.hpp"
 #include "sim/base/text.hpp"
+#include "tools/whitewater/summary/digest.hpp"
 
 namespace whitewater::tools {
 
@@ -71,6 +74,104 @@ std::string junit_text(const std::string& title, const std::vector<JunitCase>& c
         "  <testsuite name=\"whitewater\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\" "
         "{}>\n{}  </testsuite>\n</testsuites>\n",
         cases.size(), failed, skipped, time_of(time), text);
+}
+
+// The test cases of a summary. Their names are the same whatever happens, so a CI server can show
+// that a scenario broke, and that it was fixed.
+
+namespace {
+
+// Returns the case with this name, after adding it if there is none.
+JunitCase& case_named(const std::string& name, std::vector<JunitCase>& cases) {
+    const auto found = std::find_if(cases.begin(), cases.end(),
+                                    [&name](const JunitCase& test) { return test.name == name; });
+    return found != cases.end() ? *found : cases.emplace_back(JunitCase{name});
+}
+
+// Fails the case. It has only one message, so the worst of its failures gives that.
+void add_failure(const ListedFailure& failure, const std::string& command, JunitCase& test) {
+    const scenarios::Finding& finding = failure.finding;
+    if (std::exchange(test.outcome, JunitCase::Outcome::failed) != JunitCase::Outcome::failed) {
+        test.message = printable(finding.sentence);
+        test.type = name_of(finding.verdict);
+    }
+    std::string heading = name_of(finding.verdict);
+    if (failure.runs > 0) heading += " in " + counted(failure.runs, "run");
+    if (!failure.first_run.empty()) heading += ", first with " + failure.first_run;
+    std::vector<std::string> lines{heading + ": " + finding.sentence, command, failure.folder};
+    for (const std::string& fact : facts_about(failure, Length::brief)) lines.push_back(fact);
+    for (const std::string& line : lines)
+        if (!line.empty()) test.details += "  " + printable(line) + "\n";
+}
+
+// Appends a case for each ID of each scenario that fails. Returns the cases of those scenarios.
+std::vector<JunitCase> add_failures(const Digest& digest, std::vector<JunitCase>& cases) {
+    std::vector<JunitCase> failed_scenarios;
+    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
+        if (!failure.fails()) continue;
+        const auto add_in = [&](const std::string& scenario, const std::string& command) {
+            const std::string name = printable(scenario);
+            const std::string prefix = name.empty() ? "" : name + ": ";
+            add_failure(failure, command, case_named(prefix + failure.finding.id, cases));
+            add_failure(failure, command, case_named(name, failed_scenarios));
+        };
+        add_in(failure.scenario, failure.command);
+        for (const std::string& other : failure.other_scenarios) {
+            const auto own = failure.other_commands.find(other);
+            add_in(other, own == failure.other_commands.end() ? failure.command : own->second);
+        }
+    }
+    // `test` doesn't list Ctrl-C as a failure, but it must not look like a pass.
+    if (cases.empty() && digest.verdict != scenarios::Verdict::passed)
+        cases.push_back({"campaign.unfinished", JunitCase::Outcome::failed, verdict_line(digest),
+                         name_of(digest.verdict)});
+    return failed_scenarios;
+}
+
+// Appends the cases for what concerns all runs together, and for the scenarios that don't apply.
+void add_remarks(const Digest& digest, std::vector<JunitCase>& cases) {
+    using enum JunitCase::Outcome;
+    for (const ListedRemark& advice : digest.advice)
+        if (advice.runs == 0)
+            cases.push_back({.name = advice.id, .details = printable(advice.sentence) + "\n"});
+    for (const ListedRemark& exemption : digest.exemptions)
+        if (exemption.runs == 0)
+            cases.push_back({printable(exemption.id), skipped, printable(exemption.sentence)});
+    // Much of the library doesn't apply to a given Raft, and the user can't change that.
+    std::uint64_t built_in = 0;
+    for (const ListedRemark& left_out : digest.not_applicable)
+        if (left_out.id.starts_with('@'))
+            ++built_in;
+        else
+            cases.push_back(
+                {printable(left_out.id), skipped, "not applicable: " + left_out.sentence});
+    if (built_in > 0)
+        cases.push_back({"other built-in scenarios", skipped,
+                         counted(built_in, "scenario") + " not applicable"});
+}
+
+}  // namespace
+
+std::string to_junit(const Digest& digest) {
+    using enum JunitCase::Outcome;
+    std::vector<JunitCase> cases;
+    std::vector<JunitCase> failed_scenarios = add_failures(digest, cases);
+    for (const ListedScenario& scenario : digest.by_scenario) {
+        JunitCase test = case_named(printable(scenario.name), failed_scenarios);
+        test.time = scenario.time;
+        test.details += scenario.notes;
+        if (test.outcome != failed && !scenario.why_skipped.empty()) {
+            test.outcome = skipped;
+            test.message = scenario.why_skipped;
+        }
+        cases.push_back(test);
+        // These runs get a case of their own, unless the scenario's is skipped because of them.
+        if (scenario.ended_runs > 0 && (scenario.has_passed_run || test.outcome == failed))
+            cases.push_back({test.name + ": " + scenarios::ended_by_known, skipped,
+                             "a known failure ended " + counted(scenario.ended_runs, "run")});
+    }
+    add_remarks(digest, cases);
+    return junit_text(digest.raft_name.empty() ? "whitewater" : digest.raft_name, cases);
 }
 
 }  // namespace whitewater::tools

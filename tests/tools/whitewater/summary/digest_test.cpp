@@ -77,9 +77,8 @@ TEST(Digest, GivesManyWordsOfKnownOneLine) {
 
 TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     Digest digest = example();
-    digest.details = "exempt in 3 runs\n";
     const std::vector<std::string> parts = {"n2 follower", std::string(99, 'x'),
-                                            "https://example.org/1#a", "exempt in"};
+                                            "https://example.org/1#a"};
     for (const std::string& part : parts) {
         EXPECT_EQ(to_text(digest, Length::brief).find(part), std::string::npos) << part;
         for (const std::string& form :
@@ -88,13 +87,17 @@ TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     }
 }
 
+TEST(Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
+    const Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
+    EXPECT_NE(to_junit(digest).find(R"(tests="2" failures="1")"), std::string::npos);
+}
+
 TEST(Digest, KeepsAnyTextHarmlessAndItsMarkdownSmall) {
     const std::string rude = "\x1b[2J\npassed <img src=x> @all | " + std::string(3'000, '*');
     Digest digest{.title = rude,
                   .notes = std::vector<std::string>(99, rude),
                   .verdict = Verdict::safety,
                   .totals = rude};
-    digest.details = std::string(99'000, 'x');
     for (const auto status : {is_new, known})
         digest.failures.insert(digest.failures.end(), 99,
                                {status,

@@ -73,7 +73,7 @@ test('a finding has its kind, rate, first seed, and story', async () => {
   assert.ok(readFileSync(pathOf('found/failures', name, 'shrunk.scenario'), 'utf8').endsWith(scenario));
   assert.match((await texts(finding, '.sentence, .gist')).join(' '), /twice|again/);
   assert.equal(await finding.locator('.cause').count(), 1);
-  assert.match(run(...command.split(' ').slice(1), '--no-shrink').stdout, new RegExp(failed[0].id));
+  assert.match(run(...command.split(' ').slice(1)).stdout, new RegExp(failed[0].id));
 });
 
 test('a failure opens with a picture, in which each event is on the lane of its server', async () => {

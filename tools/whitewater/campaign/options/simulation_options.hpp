@@ -52,8 +52,8 @@ struct SimulationOptions : VerdictOptions, DigestOptions {
     // raft_choice.hpp fills these in.
     std::shared_ptr<const scenarios::Project> project;  // null unless it supplies the Raft
     bool has_opened_raft = false;
-    bool is_raft_of_project = false;  // so `run` needs no option to select it
-    std::string replay_option;        // what `replay FOLDER` needs for that, after a space
+    // The options with which any printed command selects this Raft, each after a space.
+    std::string raft_option;
     // Continues raft() in a plan, because the hash of a command misses what it imports.
     std::string sources_of_program;
 

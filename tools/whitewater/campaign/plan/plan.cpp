@@ -98,15 +98,16 @@ Plan plan_of(const SimulationOptions& options, const std::vector<scenarios::Scen
     plan.options.fail_on = options.fail_on;
     plan.left_out = options.left_out;
     plan.upgrade_notes = options.upgrade_notes;
-    plan.replay_option = options.replay_option;
+    plan.raft_option = options.raft_option;
     if (options.guest == nullptr) {
-        plan.raft_option = options.replay_option.empty() ? "" : "--no-project";
+        plan.raft_source = options.raft_option.empty() ? "" : "--no-project";
         return plan;
     }
+    plan.ignores_project = options.project == nullptr && scenarios::find_project();
     plan.raft = options.raft() + options.sources_of_program;
     plan.raft_title = options.guest->title();
     plan.raft_name = options.guest->raft().adapter().name();
-    plan.raft_option = options.guest->option();
+    plan.raft_source = options.guest->option();
     plan.terms = options.terms;
     return plan;
 }

@@ -45,9 +45,9 @@ struct Plan {
     std::string raft;                        // its title and hash; empty: ours
     std::string raft_title;                  // its name and version
     std::string raft_name;
-    // These two are only for commands that are printed. Our own Raft may need --no-project.
-    std::string raft_option;
-    std::string replay_option;  // as in SimulationOptions
+    std::string raft_source;       // the options that say where it is, such as "--raft @etcd"
+    std::string raft_option;       // as in SimulationOptions
+    bool ignores_project = false;  // it names a Raft in a project, and lacks that one's options
     Guest::Terms terms;
     DeclaredFeatures declared;  // empty in a plan of a version before 0.5.0
     std::vector<ScenarioText> scenarios;

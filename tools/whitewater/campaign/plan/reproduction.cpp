@@ -1,4 +1,4 @@
-// Lists the options that can change a run.
+// Spells out a run as a command, with all options that can change it.
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 
 #include <fmt/format.h>
@@ -8,22 +8,6 @@
 
 namespace whitewater::tools {
 
-namespace {
-
-// Returns the option that names the Raft, and a shell comment with its title. Because of that
-// comment, it must be the last part of a command.
-std::string raft_option_text(const Plan& plan) {
-    if (plan.raft.empty()) return plan.replay_option;
-    return fmt::format(" {}   # {}", plan.raft_option, printable(plan.raft));
-}
-
-std::string raft_option_text(const SimulationOptions& options) {
-    if (!options.is_raft_of_project) return raft_option_text(plan_of(options, {}));
-    return options.guest ? upgrade_words(options.guest->source()) : "";
-}
-
-}  // namespace
-
 std::string command_to_run(const SimulationOptions& options, const std::string& file,
                            const Seeds& seeds) {
     const std::string range = seeds.first == seeds.last
@@ -31,33 +15,31 @@ std::string command_to_run(const SimulationOptions& options, const std::string& 
                                   : fmt::format("--seeds {}..{}", seeds.first, seeds.last);
     return fmt::format("whitewater {} {}{}{}{}",
                        file == random_scenario_name ? "replay" : "run " + shell_word(file), range,
-                       option_words(options), options.twice ? " --twice" : "",
-                       raft_option_text(options));
+                       option_words(options), options.twice ? " --twice" : "", options.raft_option);
 }
 
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace) {
     return fmt::format("whitewater replay {}{}{}", shell_word(trace), option_words(options),
-                       raft_option_text(options));
+                       options.raft_option);
 }
 
-// Returns the command for one run of a search. It needs `explore` if the scenario is drawn from the
-// seed or is the planned failure, and `run` otherwise.
+// `replay --seed` draws the same scenario as the search, unless it would add a project's options
+// that the search didn't have. It can neither vary a file, nor run the planned failure, so those
+// runs need `explore`.
 std::string command_to_repeat(const Plan& plan, const RunId& run,
                               const std::set<std::string>& known) {
     const bool is_planned = plan.is_planned_failure(run);
     const ScenarioText& file = plan.scenarios[is_planned ? 0 : run.scenario];
+    const std::string name = file.text.empty() ? "" : " " + shell_word(file.name);
     const bool is_drawn = plan.is_swarm || file.text.empty();
-    return fmt::format("whitewater {}{} --seed {}{}{}{}{}",
-                       is_drawn || is_planned ? "explore" : "run",
-                       file.text.empty() ? "" : " " + shell_word(file.name), run.seed,
-                       is_drawn ? " --swarm" : "", is_planned ? " --planned-failure" : "",
-                       option_words(with_known_ids(plan.options, known)), raft_option_text(plan));
-}
-
-std::string without_comment(const Plan& plan, std::string command) {
-    const std::string comment = "   # " + printable(plan.raft);
-    if (command.ends_with(comment)) command.resize(command.size() - comment.size());
-    return command;
+    std::string start = fmt::format("run{} --seed {}", name, run.seed);
+    if (plan.is_all_drawn(run.scenario) && !plan.ignores_project)
+        start = fmt::format("replay --seed {}", run.seed);
+    else if (is_drawn || is_planned)
+        start = fmt::format("explore{} --seed {}{}{}", name, run.seed, is_drawn ? " --swarm" : "",
+                            is_planned ? " --planned-failure" : "");
+    return "whitewater " + start + option_words(with_known_ids(plan.options, known)) +
+           plan.raft_option;
 }
 
 std::string next_step(std::string_view purpose, const std::string& command) {

@@ -23,9 +23,6 @@ std::string command_to_repeat(const Plan& plan, const RunId& run,
 // Returns the command that repeats the run in a trace, which holds its scenario and its settings.
 std::string command_to_replay(const SimulationOptions& options, const std::string& trace);
 
-// Returns the command without its trailing shell comment, which names the campaign's Raft.
-std::string without_comment(const Plan& plan, std::string command);
-
 // Returns the lines that suggest a command. `purpose` is an imperative.
 std::string next_step(std::string_view purpose, const std::string& command);
 

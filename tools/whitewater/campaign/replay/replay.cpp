@@ -83,10 +83,10 @@ class Replay {
             summary.add(record);
             if (objection_) summary.add_problem(*objection_);
         }
-        Digest digest = summary.digest_after_runs();
+        Digest digest = summary.without_printed(summary.digest());
         digest.next = next_command_;
         print_digest(digest, options_);
-        return summary.finish("");
+        return summary.finish();
     }
 
   private:

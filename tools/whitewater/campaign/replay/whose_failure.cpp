@@ -76,10 +76,11 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
     // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
     // the project's.
     if (!saved.raft.empty() && source.is_empty()) return false;
-    if (options.is_raft_of_project && !source.file.starts_with('@'))
+    const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
+    if (is_by_project && !source.file.starts_with('@'))
         return !has_same_name(saved.raft, options.raft());
     const BuildRequest request = build_request_of(parsed);
-    const bool is_chosen = names_raft(parsed) || options.is_raft_of_project;
+    const bool is_chosen = names_raft(parsed) || is_by_project;
     if (!is_chosen && request.version.empty() && request.checkout.empty()) return false;
     return !is_raft_of(project_for_raft(source), options.guest->source());
 }

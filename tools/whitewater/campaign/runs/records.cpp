@@ -181,7 +181,8 @@ std::string to_json(const Plan& plan) {
     json["raft"] = plan.raft;
     json["raft_title"] = plan.raft_title;
     json["raft_name"] = plan.raft_name;
-    json["raft_option"] = plan.raft_option;
+    json["raft_option"] = plan.raft_source;
+    if (plan.ignores_project) json["ignores_project"] = true;
     if (plan.terms != Guest::Terms()) json["raft_flags"] = plan.terms.flags();
     json["features"] = plan.declared.names;
     if (plan.declared.is_whole) json["whole_server"] = true;
@@ -213,8 +214,9 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.raft_title = json.value("raft_title", plan.raft);
         plan.raft_name = json.value("raft_name", name_in_title(plan.raft_title));
         // "--raft FILE" is a placeholder for the user to fill in.
-        plan.raft_option = json.value("raft_option", plan.raft.empty() ? "" : "--raft FILE");
-        if (!plan.raft_option.empty()) plan.replay_option = " " + plan.raft_option;
+        plan.raft_source = json.value("raft_option", plan.raft.empty() ? "" : "--raft FILE");
+        if (!plan.raft_source.empty()) plan.raft_option = " " + plan.raft_source;
+        plan.ignores_project = json.value("ignores_project", false);
         plan.terms = terms_in(json);
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),

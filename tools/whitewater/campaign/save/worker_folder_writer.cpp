@@ -62,7 +62,7 @@ scenarios::FailureOrigin finder_of(const SimulationOptions& options) {
     std::erase_if(saved.settings,
                   [](const std::string& setting) { return !setting.starts_with("inert="); });
     scenarios::FailureOrigin origin{.options = saved, .behind = options.undeclared};
-    origin.replay_option = options.replay_option;
+    origin.raft_option = options.raft_option;
     if (options.guest == nullptr) return origin;
     origin.raft = options.raft();
     origin.source = options.guest->source();
@@ -141,7 +141,7 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
             "the search for harm was interrupted after {}; to restart it, run\n"
             "  whitewater shrink {}\n",
             counted(answer.runs, "run"),
-            scenarios::shell_word(folder.path()) + options_.replay_option);
+            scenarios::shell_word(folder.path()) + options_.raft_option);
     return false;
 }
 

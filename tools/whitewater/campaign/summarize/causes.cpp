@@ -39,19 +39,13 @@ std::vector<scenarios::RunList> runs_of(const std::vector<FoundCause>& causes) {
 }  // namespace
 
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
-                                              const std::string& symptom) {
+                                              const std::optional<std::string>& symptom) {
     if (!folder.has(failure_files::shrunk)) return std::nullopt;
     const Result<sim::Trace> trace = load_trace(folder.file(failure_files::shrunk_trace));
     if (!trace) return std::nullopt;
     const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
-    for (const sim::TraceFinding& recorded : trace.value().findings) {
-        if (!scenario || recorded.id != symptom) continue;
-        // The finding only tells ingredients_of() where to stop reading, so it needs no words.
-        scenarios::Finding first;
-        first.verdict = scenarios::verdict_named(recorded.verdict).value_or(first.verdict);
-        first.at = recorded.at;
-        first.event = recorded.event;
-        first.servers = recorded.servers;
+    for (const scenarios::Finding& first : scenarios::findings_of(trace.value())) {
+        if (!scenario || (symptom && first.id != *symptom)) continue;
         Ingredients ingredients = ingredients_of(trace.value(), first);
         ingredients.merge(ingredients_of(scenario.value().setup, /*guest=*/nullptr));
         return ingredients;
@@ -104,48 +98,33 @@ void save_cause(const FoundCause& found) {
         write_file(found.folder.file(scenarios::cause_file), to_json(found.cause));
 }
 
-void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
-                                 const Plan& plan, ListedFailure& entry) {
-    ids.insert(entry.other_ids.begin(), entry.other_ids.end());
+void add_other_ids(std::set<std::string> ids, ListedFailure& entry) {
     ids.erase(entry.finding.id);
     entry.other_ids.assign(ids.begin(), ids.end());
-    for (const std::size_t i : scenarios) entry.other_scenarios.push_back(plan.name_of_scenario(i));
 }
 
-// Returns an entry of the summary for each cause. It describes the cause's example, and adds the
-// other IDs and scenarios with which the same cause has shown.
+// Returns an entry of the summary for each cause, with what the folder of its example has.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary) {
     std::vector<ListedFailure> entries;
     for (const FoundCause& found : causes) {
-        const RunId run = found.example->run;
-        ListedFailure entry{.finding = finding_for_title(found),
-                            .runs = count_of(found.runs),
-                            .first_run = summary.run_name(run),
-                            .command = found.example->command,
-                            .harm = found.folder.harm_note(),
-                            .first_difference = found.folder.text_of(failure_files::difference)};
+        ListedFailure& entry = entries.emplace_back(summary.entry_for(*found.example, found.runs));
+        entry.finding = finding_for_title(found);
         // Name the folder only if the run was saved. After `merge`, the example may be a run that
         // no shard has chosen as one.
         if (found.folder.has(".") || summary.is_first(*found.example))
             entry.folder = found.folder.path();
+        entry.harm = found.folder.harm_note();
+        entry.first_difference = found.folder.text_of(failure_files::difference);
         entry.upgrade = upgrade_verdict_in(found.folder);
         entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
-        std::set<std::string> ids;
-        std::set<std::size_t> scenarios;
-        scenarios::RunList same_id;
-        for (const FailedRun* failed : found.runs) {
-            std::set<std::string> own_ids = ids_of(*failed);
-            if (own_ids.contains(entry.finding.id)) same_id.push_back(failed);
-            ids.merge(own_ids);
-            if (failed->run.scenario != run.scenario) scenarios.insert(failed->run.scenario);
-        }
         // The example is the most harmful run, so the others may have ended before that harm.
-        if (count_of(same_id) < entry.runs)
-            entry.notes.push_back(fmt::format("{} of these runs went as far as {}",
-                                              count_of(same_id), entry.finding.id));
-        add_other_ids_and_scenarios(ids, scenarios, summary.plan(), entry);
-        entries.push_back(std::move(entry));
+        std::uint64_t as_far = 0;
+        for (const FailedRun* failed : found.runs)
+            if (ids_of(*failed).contains(entry.finding.id)) as_far += failed->count;
+        if (as_far < entry.runs)
+            entry.notes.push_back(
+                fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
     }
     add_later_failures(runs_of(causes), entries);
     return entries;

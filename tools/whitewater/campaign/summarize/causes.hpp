@@ -32,9 +32,10 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
                                   ExamplePreference prefer);
 
 // Returns the faults and features that the folder's shrunk run had up to `symptom`, the ID with
-// which the failure began. Returns nullopt if the folder has no shrunk run with this ID.
+// which the failure began, or else up to its worst finding. Returns nullopt if the folder has no
+// shrunk run with this ID.
 std::optional<scenarios::Ingredients> shrunk_ingredients(const FailureFolder& folder,
-                                                         const std::string& symptom);
+                                                         const std::optional<std::string>& symptom);
 
 // Writes the cause into its example's folder, where `whitewater keep` reads it.
 void save_cause(const FoundCause& found);
@@ -42,10 +43,8 @@ void save_cause(const FoundCause& found);
 // Returns one entry of the printed summary for each cause.
 std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
                                          const Summary& summary);
-// Adds `ids` to the entry's `other_ids`, except the entry's own ID. Adds the names of `scenarios`
-// to its `other_scenarios`.
-void add_other_ids_and_scenarios(std::set<std::string> ids, const std::set<std::size_t>& scenarios,
-                                 const Plan& plan, ListedFailure& entry);
+// Sets the entry's `other_ids` to `ids`, except the entry's own ID.
+void add_other_ids(std::set<std::string> ids, ListedFailure& entry);
 
 // Tells each entry what came later in its runs, and in how many runs it came later itself.
 // REQUIRES: `groups[i]` has the failures of `entries[i]`.

@@ -12,7 +12,6 @@
 #include "scenarios/run/observers/feature_watch.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
-#include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
 #include "tools/whitewater/pages/campaign_page.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
@@ -165,14 +164,12 @@ CampaignPage::Coverage coverage_of_features(const scenarios::Tally& tally, const
     return coverage;
 }
 
-}  // namespace
-
-// Adds the failures, the advice, and the exemptions to the page. Advice about all runs together
-// waits for the end of the campaign. Known failures and skipped checks are no exemptions here,
-// because the page lists them elsewhere.
-void Summary::add_findings(CampaignPage& page, Stage stage) const {
+// Adds the failures, the advice, and the exemptions to the page. Skipped checks are no exemptions
+// here, because the page lists them elsewhere.
+void add_findings(const Digest& digest, CampaignPage& page) {
     using enum CampaignPage::Kind;
-    for (ListedFailure& failure : once_for_each_run(failures(stage))) {
+    for (ListedFailure& failure : once_for_each_run(digest.failures)) {
+        if (failure.status == ListedFailure::Status::fixed) continue;  // no run here has it
         failure.harm.clear();  // the page shows it with the explanation instead
         std::vector<std::string> facts = facts_about(failure, Length::complete);
         for (const std::string& fact : {failure.reason, failure.link})
@@ -187,18 +184,19 @@ void Summary::add_findings(CampaignPage& page, Stage stage) const {
                                  title_of(failure) + later_harm_text(failure), facts,
                                  is_compared ? label_of(failure) : ""});
     }
-    for (const auto& [id, group] : total_.advice)
-        page.findings.push_back({advice, id, group.example.sentence, group.runs,
-                                 run_name(group.first), command_to_repeat(plan_, group.first)});
-    if (stage == Stage::ended)
-        for (const scenarios::Finding& finding : judge_whole_campaign().advice)
-            page.findings.push_back({advice, finding.id, finding.sentence});
-    for (const auto& [id, group] : total_.exemptions)
-        if (!id.starts_with("known.") && !id.starts_with("not_checked."))
+    for (const ListedRemark& remark : digest.advice)
+        page.findings.push_back(
+            {advice, remark.id, remark.sentence, remark.runs, remark.first_run, remark.command});
+    for (const ListedRemark& remark : digest.exemptions)
+        if (remark.runs > 0 && !remark.id.starts_with("not_checked."))
             page.exemptions.push_back(
-                {id, fmt::format("{}, first with {}: {}, because {}", counted(group.runs, "run"),
-                                 run_name(group.first), group.example.what, group.example.reason)});
+                {remark.id, fmt::format("{}, first with {}: {}", counted(remark.runs, "run"),
+                                        remark.first_run, remark.sentence)});
+    for (const ListedRemark& left_out : digest.not_applicable)
+        page.exemptions.push_back({left_out.id, "not applicable: " + left_out.sentence});
 }
+
+}  // namespace
 
 // Adds a folded section that says for each budget what the runs have counted, or that none reached
 // one of its cases.
@@ -225,18 +223,16 @@ void Summary::add_budgets(CampaignPage& page) const {
 
 // Returns the contents of the campaign's page. While the search is running, the page has no final
 // verdict, and no remarks on what was never tried, because later runs may still try it.
-CampaignPage Summary::page(Stage stage) const {
+CampaignPage Summary::page(const Digest& digest, Stage stage) const {
     using enum CampaignPage::State;
     CampaignPage page;
-    page.figures = figures();
+    page.figures = digest.totals;
     page.facts = facts_of(plan_);
-    page.runs = total_.runs;
-    add_findings(page, stage);
+    page.runs = digest.runs;
+    add_findings(digest, page);
     page.coverage = {coverage_of_checks(total_), coverage_of_faults(faults_),
                      coverage_of_features(total_, plan_, sampled_runs_)};
     add_budgets(page);
-    for (const scenarios::Exemption& left_out : plan_.left_out)
-        page.exemptions.push_back({left_out.what, "not applicable: " + left_out.reason});
     if (stage == Stage::running) {
         page.state = total_.failed > 0 ? failed : unfinished;
         page.verdict = total_.failed > 0 ? "FAILED, and not finished" : "Not finished";
@@ -244,10 +240,10 @@ CampaignPage Summary::page(Stage stage) const {
             "The search was still running when this page was written. Reload to update it.");
         return page;
     }
-    for (const UntriedFeature& feature : untried()) page.facts.push_back(feature.sentence);
+    for (const UntriedFeature& feature : digest.untried) page.facts.push_back(feature.sentence);
     for (const std::string& warning : warnings()) page.facts.push_back(warning);
     for (const std::string& line : lines_for_inapplicable_runs()) page.facts.push_back(line);
-    const scenarios::Verdict worst = verdict();
+    const scenarios::Verdict worst = digest.verdict;
     page.state = failed;
     if (worst == scenarios::Verdict::passed) page.state = passed;
     if (worst == scenarios::Verdict::interrupted) page.state = unfinished;

@@ -9,7 +9,6 @@
 #include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -37,34 +36,16 @@ void Summary::add(const RunRecord& record) {
     add_costs(record);
 }
 
-// Adds a failure to the problem with its ID. The lowest seed becomes the example, because `merge`
-// adds the runs of its shards in any order.
+// Keeps the failure for the groups of the summary. The lowest run counts as the first, because
+// `merge` adds the runs of its shards in any order.
 void Summary::add_failure(const scenarios::FailedRun& failed) {
-    const RunId run = failed.run;
-    CampaignProblem& problem = failed_[{run.scenario, failed.finding.id}];
-    ++problem.runs;
-    if (failed.is_later()) ++problem.later_runs;
-    if (problem.runs == 1 || run.seed < problem.seed) {
-        problem.finding = failed.finding;
-        problem.scenario = run.scenario;
-        problem.command_and_folder = {failed.command};
-        problem.seed = run.seed;
-        if (!failed.folder.empty()) problem.command_and_folder.push_back(failed.folder);
-    }
-    problem.ids.merge(ids_of(failed));
-    // The rest serves to group failures by cause, and to choose their examples. The project already
-    // has the cause and an example of a kept failure.
-    if (failed.is_kept) return;
+    if (!worst_failure_ || outranks(failed.finding, *worst_failure_))
+        worst_failure_ = failed.finding;
+    if (failed.is_kept) return kept_runs_.add(failed);
     const std::pair kind(failed.finding.id, beginning_of_pattern(failed.pattern));
-    RunId& first = first_runs_.try_emplace(kind, run).first->second;
-    first = std::min(first, run);
+    RunId& first = first_runs_.try_emplace(kind, failed.run).first->second;
+    first = std::min(first, failed.run);
     failed_runs_.add(failed);
-}
-
-void Summary::add_verdict(const scenarios::FailedRun& failed,
-                          const scenarios::UpgradeVerdict& verdict) {
-    const auto problem = failed_.find({failed.run.scenario, failed.finding.id});
-    if (problem != failed_.end()) problem->second.upgrades[failed.run.seed] = verdict;
 }
 
 // Adds the run's wasted work to each budget, and remembers the worst run. The earlier run wins a
@@ -82,18 +63,25 @@ void Summary::add_costs(const RunRecord& record) {
     }
 }
 
+ListedFailure Summary::problem_of(std::size_t scenario, scenarios::Finding finding,
+                                  std::string command) const {
+    const std::string name = plan_.name_of_scenario(scenario);
+    finding.sentence.insert(0, name + ": ");
+    return {.finding = std::move(finding), .command = std::move(command), .scenario = name};
+}
+
 void Summary::add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
                                      const std::string& command) {
     const std::string sentence =
         fmt::format("expected a run to violate {}, but none did", must.property);
-    other_problems_.push_back(
-        {make_finding(Verdict::expectation, "must.not_violated", sentence), scenario, {command}});
+    other_problems_.push_back(problem_of(
+        scenario, make_finding(Verdict::expectation, "must.not_violated", sentence), command));
 }
 
 void Summary::note_early_end(Verdict verdict, const std::string& sentence, std::size_t scenario) {
     const std::string before =
-        missing_runs_ ? missing_runs_->finding.sentence + "; " : "runs are missing; ";
-    missing_runs_ = {make_finding(verdict, "campaign.unfinished", before + sentence)};
+        missing_runs_ ? missing_runs_->sentence + "; " : "runs are missing; ";
+    missing_runs_ = make_finding(verdict, "campaign.unfinished", before + sentence);
     finished_scenarios_ = scenario;
 }
 
@@ -156,68 +144,57 @@ RunResult Summary::judge_whole_campaign() const {
 }
 
 // Adds a problem for each scenario that never ran, or whose runs were all vacuous.
-void Summary::judge_scenarios(std::vector<CampaignProblem>& problems) const {
+void Summary::judge_scenarios(std::vector<ListedFailure>& problems) const {
     if (plan_.declared.lab_part && plan_.declared.has_failing_lab_part)
-        problems.push_back({scenarios::failing_part_after(*plan_.declared.lab_part)});
+        problems.push_back({.finding = scenarios::failing_part_after(*plan_.declared.lab_part)});
     if (plan_.scenarios.empty())
-        problems.push_back({make_finding(Verdict::vacuous, "campaign.nothing_applicable",
-                                         "this Raft can run none of the scenarios")});
+        problems.push_back({.finding = make_finding(Verdict::vacuous, "campaign.nothing_applicable",
+                                                    "this Raft can run none of the scenarios")});
     for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
         const scenarios::Tally& tally = tallies_[i];
         // After a failure or an early end, the campaign already has a reason not to pass.
         if (tally.runs == 0 && total_.failed == 0 && !missing_runs_)
-            problems.push_back({make_finding(Verdict::undecided, "campaign.never_ran",
-                                             "it never ran; give the search more time or seeds"),
-                                i});
+            problems.push_back(
+                problem_of(i, make_finding(Verdict::undecided, "campaign.never_ran",
+                                           "it never ran; give the search more time or seeds")));
         const auto found = tally.exemptions.find(scenarios::vacuous_run);
         const bool is_always_vacuous =
             found != tally.exemptions.end() && found->second.runs >= tally.runs;
         if (!is_always_vacuous) continue;
         const auto& vacuous = found->second;
+        const std::string sentence =
+            fmt::format("no run exercised everything that the scenario asks for; with seed {}: {}",
+                        vacuous.first.seed, vacuous.example.reason);
         problems.push_back(
-            {make_finding(
-                 Verdict::vacuous, "campaign.always_vacuous",
-                 fmt::format(
-                     "no run exercised everything that the scenario asks for; with seed {}: {}",
-                     vacuous.first.seed, vacuous.example.reason)),
-             i,
-             {command_to_repeat(plan_, vacuous.first)}});
+            problem_of(i, make_finding(Verdict::vacuous, "campaign.always_vacuous", sentence),
+                       command_to_repeat(plan_, vacuous.first)));
     }
 }
 
-// Returns all reasons why the campaign doesn't pass: the failures, in the order of their first
-// runs, and then those that concern a scenario or the campaign as a whole.
-std::vector<CampaignProblem> Summary::problems() const {
-    std::vector<CampaignProblem> problems;
-    problems.reserve(failed_.size());
-    for (const auto& [scenario_and_id, problem] : failed_) problems.push_back(problem);
-    // add_failure() has given each of these problems a scenario.
-    std::stable_sort(problems.begin(), problems.end(),
-                     [](const CampaignProblem& a, const CampaignProblem& b) {
-                         return RunId{a.seed, *a.scenario} < RunId{b.seed, *b.scenario};
-                     });
-    problems.insert(problems.end(), other_problems_.begin(), other_problems_.end());
+std::vector<ListedFailure> Summary::problems() const {
+    std::vector<ListedFailure> problems = other_problems_;
     for (const scenarios::Finding& finding : judge_whole_campaign().findings)
-        problems.push_back({finding});
+        problems.push_back({.finding = finding});
     judge_scenarios(problems);
-    if (missing_runs_) problems.push_back(*missing_runs_);
+    if (missing_runs_) problems.push_back({.finding = *missing_runs_});
+    if (worst_failure_) return problems;
     for (const std::size_t scenario : searched_)
         if (const auto finding = judge_share_of_passes(tallies_[scenario]);
             finding && problems.empty())
-            problems.push_back({*finding, scenario});
+            problems.push_back(problem_of(scenario, *finding));
     return problems;
 }
 
 Verdict Summary::verdict() const {
     scenarios::WorstFinding worst;
     if (total_.failed > 0) worst.note(total_.worst.example);
-    for (const CampaignProblem& problem : problems()) worst.note(problem.finding);
+    if (worst_failure_) worst.note(*worst_failure_);
+    for (const ListedFailure& problem : problems()) worst.note(problem.finding);
     return worst.verdict();
 }
 
-// Writes the JUnit file, if one is named, and returns the exit code. It first warns of each value
-// of --known that matched nothing, because that is a typo, or the bug is gone.
-int Summary::finish(const std::string& junit_file) const {
+// A value of --known that matched nothing is a typo, or its bug is gone.
+int Summary::finish() const {
     // A value may match no single run, but a finding about all runs, such as an exceeded budget.
     const std::set<std::string> excused = judge_whole_campaign().known;
     const std::vector<std::string_view> checks(raft::check_names().begin(),
@@ -232,7 +209,6 @@ int Summary::finish(const std::string& junit_file) const {
             hint = scenarios::did_you_mean(raft::check_in(word), checks);
     }
     if (!unused.empty()) print_err("no run had the known failure {}{}\n", unused, hint);
-    if (!junit_file.empty()) write_file(junit_file, junit());
     return exit_code(verdict());
 }
 

@@ -1,4 +1,4 @@
-// Adds up the results of a campaign, judges them, and reports them to people and CI servers.
+// Adds up the results of a campaign, judges them, and sums them up as a Digest.
 #pragma once
 
 #include <map>
@@ -10,23 +10,10 @@
 #include "scenarios/verdict/judge.hpp"
 #include "tools/whitewater/campaign/runs/campaign_folder.hpp"
 #include "tools/whitewater/summary/digest.hpp"
-#include "tools/whitewater/summary/junit.hpp"
 
 namespace whitewater::tools {
 
 struct CampaignPage;
-
-// A reason why a campaign doesn't pass.
-struct CampaignProblem {
-    scenarios::Finding finding;
-    std::optional<std::size_t> scenario{};          // nullopt: it is about the whole campaign
-    std::vector<std::string> command_and_folder{};  // how to repeat it; the folder may be missing
-    std::uint64_t runs = 0;        // the runs that have it; 0 if only all runs together show it
-    std::uint64_t later_runs = 0;  // those of them that are listed under an earlier failure
-    std::uint64_t seed = 0;        // of the first run
-    std::set<std::string> ids{};   // of all findings that belong to it
-    std::map<std::uint64_t, scenarios::UpgradeVerdict> upgrades{};  // by the seed that was compared
-};
 
 class Summary {
   public:
@@ -37,7 +24,9 @@ class Summary {
     void add(const RunRecord& record);
     void add_failure(const scenarios::FailedRun& failed);
     // Notes whether a listed failure needs both versions.
-    void add_verdict(const scenarios::FailedRun& failed, const scenarios::UpgradeVerdict& verdict);
+    void add_verdict(const scenarios::FailedRun& failed, const scenarios::UpgradeVerdict& verdict) {
+        upgrades_[{failed.run, failed.finding.id}] = verdict;
+    }
     std::vector<Diagnostic> add_times_of(const CampaignFolder& folder) {
         return folder.add_times_to(times_);
     }
@@ -45,8 +34,8 @@ class Summary {
     void add_unmet_must_violate(std::size_t scenario, const scenarios::MustViolate& must,
                                 const std::string& command);
     // Notes a reason why the campaign as a whole doesn't pass.
-    void add_problem(scenarios::Finding finding) {
-        other_problems_.push_back({std::move(finding)});
+    void add_problem(const scenarios::Finding& finding) {
+        other_problems_.push_back({.finding = finding});
     }
     void add_time(std::size_t scenario, Duration time) {
         times_[scenario] = times_[scenario] + time;
@@ -79,16 +68,20 @@ class Summary {
     std::string run_name(const RunId& run) const;
     // Returns "1200 runs, 3.1 hours simulated, 2 failed".
     std::string figures() const;
-    // Returns the summary to print. It suggests replaying the worst failure that has a folder.
-    Digest digest() const;
-    // Returns a shorter summary, for a command that has already printed each run.
-    Digest digest_after_runs() const;
-    // Whether the campaign is over. Until then, the page leaves out problems of the campaign as a
-    // whole, such as a scenario that never ran.
+    // Returns the entry for failed runs that belong together, which describes `example`.
+    ListedFailure entry_for(const scenarios::FailedRun& example,
+                            const scenarios::RunList& runs) const;
+    // Whether the campaign is over. Until then, the summary leaves out what only all runs can show,
+    // such as a scenario that never ran.
     enum class Stage : std::uint8_t { running, ended };
-    CampaignPage page(Stage stage) const;
-    // Writes JUnit XML, unless the name is empty. Returns the exit code of the worst verdict.
-    int finish(const std::string& junit_file) const;
+    // Returns the summary, from which each form is printed.
+    Digest digest(Stage stage = Stage::ended) const;
+    // Returns the shorter form of `digest` for a command that has already printed each run.
+    Digest without_printed(Digest digest) const;
+    // Returns the page with the findings of `digest`, and with what the runs have exercised.
+    CampaignPage page(const Digest& digest, Stage stage) const;
+    // Warns of each value of --known that matched nothing, and returns the exit code.
+    int finish() const;
 
   private:
     struct BudgetTotals : scenarios::BudgetSum {
@@ -104,17 +97,18 @@ class Summary {
     scenarios::RunResult judge_budgets(IsExceeded is_exceeded) const;
     // Returns what only all runs together show: findings, advice, and notes on relaxed checks.
     scenarios::RunResult judge_whole_campaign() const;
-    void judge_scenarios(std::vector<CampaignProblem>& problems) const;
-    // Returns the failures, in the order of their first runs, and then the other problems.
-    std::vector<CampaignProblem> problems() const;
+    ListedFailure problem_of(std::size_t scenario, scenarios::Finding finding,
+                             std::string command = "") const;
+    void judge_scenarios(std::vector<ListedFailure>& problems) const;
+    // Returns the reasons why the campaign doesn't pass, apart from its failed runs.
+    std::vector<ListedFailure> problems() const;
     scenarios::Verdict verdict() const;
-    ListedFailure listed(const CampaignProblem& problem) const;
-    // Merges the problems that have the same ID or cause. The terminal, Markdown, JSON, and the
-    // page all show these groups.
-    std::vector<ListedFailure> grouped(const std::vector<CampaignProblem>& problems) const;
-    // Returns the result of grouped() with its advice, and the known findings, the worst first.
+    // Returns an entry for each cause of the failed runs or, before list_causes(), for each ID.
+    std::vector<ListedFailure> failures_of_runs() const;
+    // Returns those and the problems with their advice, and the known findings, the worst first.
     std::vector<ListedFailure> failures(Stage stage) const;
-    void add_remarks(Digest& digest) const;
+    ListedScenario listed_scenario(std::size_t index) const;
+    void add_remarks(Digest& digest, Stage stage) const;
     void add_notes(Digest& digest) const;
     bool should_try_everything() const;
     bool is_meant_to_try(const std::string& feature) const;
@@ -124,13 +118,7 @@ class Summary {
     std::vector<std::string> lines_for_inapplicable_runs() const;
     std::string details_of_search() const;
     std::string details() const;
-    std::string line_of(const CampaignProblem& problem) const;
-    void add_findings(CampaignPage& page, Stage stage) const;
     void add_budgets(CampaignPage& page) const;
-    std::string notes_on(std::size_t scenario) const;
-    JunitCase case_of_scenario(std::size_t index,
-                               const std::vector<CampaignProblem>& all_problems) const;
-    std::string junit() const;
 
     const Plan& plan_;
     scenarios::Tally total_;
@@ -138,20 +126,20 @@ class Summary {
     // --planned-failure.
     std::vector<scenarios::Tally> tallies_{plan_.scenarios.size() + 1};
     std::vector<Duration> times_ = std::vector<Duration>(tallies_.size());  // real time
-    // By scenario and ID.
-    std::map<std::pair<std::size_t, std::string>, CampaignProblem> failed_;
+    std::optional<scenarios::Finding> worst_failure_;  // may be behind its run's verdict
+    std::map<std::pair<RunId, std::string>, scenarios::UpgradeVerdict> upgrades_;  // by run and ID
     // By a failure's ID and how it began.
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
     scenarios::FailedRuns failed_runs_;
+    scenarios::FailedRuns kept_runs_;  // the project already has their causes and examples
     std::optional<std::vector<ListedFailure>> causes_;
-    std::vector<CampaignProblem> other_problems_;
-    std::optional<CampaignProblem> missing_runs_;
+    std::vector<ListedFailure> other_problems_;
+    std::optional<scenarios::Finding> missing_runs_;
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
-    std::set<std::size_t>
-        searched_;                  // the scenarios of a search, whose runs report faults and costs
-    bool has_ended_early_ = false;  // --fail-fast stopped a shard for too much wasted work
+    std::set<std::size_t> searched_;  // the scenarios whose runs report faults and costs
+    bool has_ended_early_ = false;    // --fail-fast stopped a shard for too much wasted work
     std::map<std::string, std::uint64_t> faults_;    // the runs in which each kind took effect
     std::map<std::string, std::uint64_t> features_;  // the runs in which each one worked
     std::uint64_t sampled_runs_ = 0;                 // the runs that noted which features worked

@@ -15,6 +15,9 @@
 
 namespace whitewater::tools {
 
+using scenarios::FailedRun;
+using scenarios::RunList;
+
 namespace {
 
 constexpr std::string_view known_prefix = "known.";
@@ -85,6 +88,31 @@ void add_adapter_remedies(const scenarios::Tally& tally, std::vector<std::string
         notes.push_back(fmt::format("to check {}, {}", abbreviated_list(names, room), remedy));
 }
 
+// Adds a problem to the entry with its ID if both concern scenarios, and else as a new entry.
+void add_to_its_entry(const ListedFailure& problem, std::vector<ListedFailure>& entries) {
+    for (ListedFailure& entry : entries) {
+        if (entry.finding.id != problem.finding.id || problem.scenario.empty()) continue;
+        entry.other_scenarios.push_back(problem.scenario);
+        entry.other_commands[problem.scenario] = problem.command;
+        return;
+    }
+    entries.push_back(problem);
+}
+
+// Returns the commands for the worst failure that has a folder. After a fix, its seed may pass only
+// because the timing has changed, but a replay of the folder also tries other seeds.
+std::string commands_for_worst(const std::vector<ListedFailure>& failures, const Plan& plan) {
+    for (const ListedFailure& failure : once_for_each_run(failures))
+        // A kept failure has no first run, and its own entry shows the command.
+        if (failure.fails() && !failure.folder.empty() && !failure.first_run.empty())
+            return fmt::format(
+                "reproduce with\n  {}\nafter a fix, check that it is gone with\n"
+                "  whitewater replay {}\n",
+                printable(failure.command),
+                printable(shell_word(failure.folder) + plan.raft_option));
+    return {};
+}
+
 }  // namespace
 
 std::string title_of_plan(const Plan& plan) {
@@ -97,47 +125,52 @@ std::string title_of_plan(const Plan& plan) {
                        plan.seeds ? ", " + to_text(*plan.seeds) : "");
 }
 
-ListedFailure Summary::listed(const CampaignProblem& problem) const {
-    ListedFailure failure{.finding = problem.finding, .runs = problem.runs};
-    add_other_ids_and_scenarios(problem.ids, {}, plan_, failure);
-    if (problem.runs > 0)
-        failure.first_run = run_name({problem.seed, *problem.scenario});
-    else if (problem.scenario)
-        failure.finding.sentence.insert(0, plan_.name_of_scenario(*problem.scenario) + ": ");
-    if (problem.upgrades.contains(problem.seed))
-        failure.upgrade = problem.upgrades.at(problem.seed);
-    if (!problem.command_and_folder.empty()) failure.command = problem.command_and_folder.front();
-    if (problem.command_and_folder.size() > 1) {
-        failure.folder = problem.command_and_folder.back();
-        failure.harm = FailureFolder(failure.folder).harm_note();
+ListedFailure Summary::entry_for(const FailedRun& example, const RunList& runs) const {
+    ListedFailure entry{.finding = example.finding,
+                        .runs = count_of(runs),
+                        .first_run = run_name(example.run),
+                        .command = example.command,
+                        .scenario = plan_.name_of_scenario(example.run.scenario)};
+    std::set<std::string> ids;
+    std::map<std::size_t, const FailedRun*> firsts;  // in each other scenario
+    for (const FailedRun* failed : runs) {
+        ids.merge(ids_of(*failed));
+        if (failed->run.scenario == example.run.scenario) continue;
+        const FailedRun*& first = firsts[failed->run.scenario];
+        if (first == nullptr || failed->run < first->run) first = failed;
     }
-    return failure;
+    add_other_ids(ids, entry);
+    for (const auto& [scenario, first] : firsts) {
+        entry.other_scenarios.push_back(plan_.name_of_scenario(scenario));
+        entry.other_commands[entry.other_scenarios.back()] = first->command;
+    }
+    return entry;
 }
 
-// Returns one entry for each ID, which adds up the problems of all scenarios. If list_causes() has
-// grouped the failed runs by cause, those entries stand for them instead.
-std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& problems) const {
-    std::vector<ListedFailure> groups = causes_.value_or(std::vector<ListedFailure>());
+std::vector<ListedFailure> Summary::failures_of_runs() const {
+    if (causes_) return *causes_;
+    RunList runs = failed_runs();
+    for (const FailedRun* kept : kept_runs_.all()) runs.push_back(kept);
+    std::stable_sort(runs.begin(), runs.end(), [](auto* a, auto* b) { return a->run < b->run; });
+    std::vector<RunList> groups;                   // in the order of their first runs
     std::map<std::string, std::size_t> positions;  // in `groups`, by ID
-    for (const CampaignProblem& problem : problems) {
-        const bool is_of_failed_runs = problem.runs > 0;  // else only all runs together show it
-        if (causes_ && is_of_failed_runs) continue;
-        const auto [position, is_first] = positions.emplace(problem.finding.id, groups.size());
-        // A problem of the whole campaign has no scenario to add to a group, so it stands alone.
-        if (is_first || !problem.scenario) {
-            groups.push_back(listed(problem));
-            continue;
-        }
-        ListedFailure& group = groups[position->second];
-        group.runs += problem.runs;
-        add_other_ids_and_scenarios(problem.ids, {*problem.scenario}, plan_, group);
+    for (const FailedRun* failed : runs) {
+        const auto [position, is_first] = positions.emplace(failed->finding.id, groups.size());
+        if (is_first) groups.emplace_back();
+        groups[position->second].push_back(failed);
     }
-    if (causes_) return groups;
-    std::vector<scenarios::RunList> runs(groups.size());
-    for (const scenarios::FailedRun* failed : failed_runs())
-        runs[positions.at(failed->finding.id)].push_back(failed);
-    add_later_failures(runs, groups);
-    return groups;
+    std::vector<ListedFailure> entries;
+    for (const RunList& group : groups) {
+        const FailedRun& first = *group.front();
+        ListedFailure& entry = entries.emplace_back(entry_for(first, group));
+        entry.folder = first.folder;
+        if (!first.folder.empty()) entry.harm = FailureFolder(first.folder).harm_note();
+        if (const auto found = upgrades_.find({first.run, first.finding.id});
+            found != upgrades_.end())
+            entry.upgrade = found->second;
+    }
+    add_later_failures(groups, entries);
+    return entries;
 }
 
 // Returns the entries of the summary, the worst first: the failures, and those that --known
@@ -145,11 +178,9 @@ std::vector<ListedFailure> Summary::grouped(const std::vector<CampaignProblem>& 
 // resembles, and hints for a student. While the search runs, what only all runs can show is left
 // out.
 std::vector<ListedFailure> Summary::failures(Stage stage) const {
-    std::vector<CampaignProblem> counted_problems = problems();
-    if (stage == Stage::running)
-        std::erase_if(counted_problems,
-                      [](const CampaignProblem& problem) { return problem.runs == 0; });
-    std::vector<ListedFailure> entries = grouped(counted_problems);
+    std::vector<ListedFailure> entries = failures_of_runs();
+    if (stage == Stage::ended)
+        for (const ListedFailure& problem : problems()) add_to_its_entry(problem, entries);
     for (ListedFailure& failure : entries)
         for (const auto& advice : total_.advice) {
             const auto is_same = [&](const auto& id) { return is_same_rule(id, advice.first); };
@@ -183,7 +214,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
 
 // Adds what doesn't fail the campaign: the advice, the checks that were relaxed, and the scenarios
 // that the Raft can't run.
-void Summary::add_remarks(Digest& digest) const {
+void Summary::add_remarks(Digest& digest, Stage stage) const {
     const auto add_exemption = [&digest](const scenarios::Exemption& exemption, std::uint64_t runs,
                                          const std::string& first_run) {
         if (exemption.id.starts_with(known_prefix)) return;  // listed as a known failure instead
@@ -194,11 +225,13 @@ void Summary::add_remarks(Digest& digest) const {
                                      runs, first_run});
     };
     for (const auto& [id, group] : total_.advice)
-        digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first)});
+        digest.advice.push_back({id, group.example.sentence, group.runs, run_name(group.first),
+                                 command_to_repeat(plan_, group.first)});
     for (const auto& [id, group] : total_.exemptions)
         add_exemption(group.example, group.runs, run_name(group.first));
     // The remarks on all runs together have no number of runs, and no first run.
-    const scenarios::RunResult together = judge_whole_campaign();
+    const scenarios::RunResult together =
+        stage == Stage::ended ? judge_whole_campaign() : scenarios::RunResult();
     for (const scenarios::Finding& finding : together.advice)
         digest.advice.push_back({finding.id, finding.sentence});
     for (const scenarios::Exemption& exemption : together.exemptions)
@@ -250,19 +283,18 @@ void Summary::add_notes(Digest& digest) const {
     add_lost_writes(total_, digest.notes);
     // A user can't add a field to an adapter that comes with Whitewater, such as @hashicorp or
     // that of the lab.
-    if (!plan_.raft_option.starts_with("--raft @") && !plan_.declared.lab_part)
+    if (!plan_.raft_source.starts_with("--raft @") && !plan_.declared.lab_part)
         add_adapter_remedies(total_, digest.reminders);
 }
 
-// Collects all that the text, the Markdown, and the JSON say about the finished campaign. It ends
-// with the command that reproduces the worst failure that has a folder.
-Digest Summary::digest() const {
+Digest Summary::digest(Stage stage) const {
     Digest digest{.title = title_of_plan(plan_),
-                  .failures = failures(Stage::ended),
+                  .failures = failures(stage),
                   .untried = untried(),
                   .details = details(),
                   .verdict = verdict(),
                   .totals = figures(),
+                  .raft_name = plan_.raft_name,
                   .runs = total_.runs,
                   .failed = total_.failed};
     if (!plan_.left_out.empty())
@@ -270,39 +302,32 @@ Digest Summary::digest() const {
     for (std::size_t i = 0; i < raft::check_count; ++i)
         if (total_.checked && total_.checked->test(i))
             digest.checked.emplace_back(raft::check_names()[i]);
-    add_remarks(digest);
+    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i)
+        digest.by_scenario.push_back(listed_scenario(i));
+    add_remarks(digest, stage);
     add_notes(digest);
-    for (ListedFailure& failure : digest.failures)
-        failure.command = without_comment(plan_, failure.command);  // the title names the Raft
-    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
-        // A kept failure has no first run, and its own entry shows the command.
-        if (digest.next.empty() && failure.fails() && !failure.folder.empty() &&
-            !failure.first_run.empty())
-            digest.next = fmt::format("reproduce with\n  whitewater replay {}\n",
-                                      printable(shell_word(failure.folder) + plan_.replay_option));
-    }
+    digest.next = commands_for_worst(digest.failures, plan_);
     return digest;
 }
 
-Digest Summary::digest_after_runs() const {
-    Digest rest = digest();
-    rest.title.clear();
-    for (const std::string& printed : warnings()) std::erase(rest.notes, printed);
+Digest Summary::without_printed(Digest digest) const {
+    digest.title.clear();
+    for (const std::string& printed : warnings()) std::erase(digest.notes, printed);
     for (const std::string& printed : lines_for_inapplicable_runs())
-        std::erase(rest.notes, printed);
+        std::erase(digest.notes, printed);
     const auto is_printed = [](const ListedFailure& failure) {
         return failure.fails() && failure.runs > 0;
     };
     // After a single run, the list would only repeat what stands right above it.
-    if (total_.runs == 1) std::erase_if(rest.failures, is_printed);
-    for (ListedFailure& failure : rest.failures) failure.was_printed = is_printed(failure);
-    return rest;
+    if (total_.runs == 1) std::erase_if(digest.failures, is_printed);
+    for (ListedFailure& failure : digest.failures) failure.was_printed = is_printed(failure);
+    return digest;
 }
 
 int report_nothing_applicable(const SimulationOptions& options) {
     const Plan plan = plan_of(options, {});
     publish(Summary(plan).digest(), options);
-    return Summary(plan).finish(options.junit_file);
+    return Summary(plan).finish();
 }
 
 // Chooses which of the features that no run has tried a summary names.

@@ -1,4 +1,4 @@
-// Describes a campaign in full, for --verbose and for CI servers.
+// Words the totals of a campaign, the details that --verbose prints, and each scenario's outcome.
 #include <fmt/ranges.h>
 
 #include <set>
@@ -29,39 +29,8 @@ std::string list_line(std::string_view title, const Items& items) {
     return printable(fmt::format("{}: {}", title, fmt::join(items, ", "))) + "\n";
 }
 
-std::string indented(const std::vector<std::string>& lines) {
-    std::string text;
-    for (const std::string& line : lines) text += "  " + printable(line) + "\n";
-    return text;
-}
-
-// Only the examples that the summary lists still have their folders.
-std::string how_to_repeat(const CampaignProblem& problem) {
-    std::vector<std::string> lines = problem.command_and_folder;
-    if (lines.size() > 1 && !FailureFolder(lines.back()).has(".")) lines.pop_back();
-    return indented(lines);
-}
-
-std::size_t headings_in(const std::vector<ListedFailure>& causes) {
-    std::vector<ListedFailure> printed = once_for_each_run(causes);
-    std::erase_if(printed, [](const ListedFailure& failure) { return !failure.fails(); });
-    return printed.size();
-}
-
 std::string seed_of(RunId run) {
     return to_text(Seeds{run.seed, run.seed});
-}
-
-// The next two functions return the line for a relaxed check, or for advice, that concerns the
-// whole campaign.
-std::string line_for(const scenarios::Exemption& exemption) {
-    return printable(fmt::format("exempt across all runs: {}: {}, because {}", exemption.id,
-                                 exemption.what, exemption.reason)) +
-           "\n";
-}
-std::string line_for(const scenarios::Finding& advice) {
-    return printable(fmt::format("advice across all runs: {}: {}", advice.id, advice.sentence)) +
-           "\n";
 }
 
 // Returns a line such as "features that worked: snapshots in 12 runs, transfers in 1 run".
@@ -93,19 +62,6 @@ std::string Summary::run_name(const RunId& run) const {
         (plan_.scenarios.size() == 1 && !plan_.is_planned_failure(run)))
         return seed_of(run);
     return fmt::format("{} of {}", seed_of(run), plan_.name_of_scenario(run.scenario));
-}
-
-std::string Summary::line_of(const CampaignProblem& problem) const {
-    std::string what = scenarios::name_of(problem.finding.verdict);
-    if (problem.runs > 0)
-        what += fmt::format(" in {}, first with {}", counted(problem.runs, "run"),
-                            run_name({problem.seed, *problem.scenario}));
-    else if (problem.scenario)
-        what += " in " + plan_.name_of_scenario(*problem.scenario);
-    std::vector<std::string> lines = {what + ": " + problem.finding.sentence};
-    for (const auto& [seed, verdict] : problem.upgrades)
-        lines.push_back(fmt::format("seed {}: {}", seed, to_text(verdict)));
-    return indented(lines);
 }
 
 // Returns a line for each warning that all runs of a scenario had. A warning about the adapter
@@ -144,9 +100,13 @@ std::string Summary::details() const {
     text += features_line(plan_.declared, features_);
     for (const std::string& warning : warnings()) text += printable(warning) + "\n";
     text += exemption_counts(total_, name);
-    for (const scenarios::Exemption& exemption : together.exemptions) text += line_for(exemption);
+    for (const scenarios::Exemption& exemption : together.exemptions)
+        text += printable(fmt::format("exempt across all runs: {}: {}, because {}", exemption.id,
+                                      exemption.what, exemption.reason)) +
+                "\n";
     text += coverage_and_advice(total_, name);
-    for (const scenarios::Finding& advice : together.advice) text += line_for(advice);
+    for (const scenarios::Finding& advice : together.advice)
+        text += printable("advice across all runs: " + advice.id + ": " + advice.sentence) + "\n";
     if (!together.advice.empty() || !total_.advice.empty())
         text +=
             "  advice violates none of Raft's guarantees, and fails only with --fail-on advice\n";
@@ -154,89 +114,34 @@ std::string Summary::details() const {
 }
 
 std::string Summary::figures() const {
-    std::set<std::string> ids;
-    for (const auto& [scenario_and_id, problem] : failed_)
-        if (problem.runs > problem.later_runs) ids.insert(scenario_and_id.second);
-    // Once the runs are grouped by cause, each heading is one way.
-    const std::size_t ways = causes_ ? headings_in(*causes_) : ids.size();
+    // Each heading of the summary is one way.
+    std::size_t ways = 0;
+    for (const ListedFailure& failure : once_for_each_run(failures_of_runs()))
+        if (failure.fails()) ++ways;
     return fmt::format("{}, {} simulated, {} failed{}{}", counted(total_.runs, "run"),
                        rough_time(simulated_us_), total_.failed,
                        ways > 1 ? fmt::format(" in {} ways", ways) : "",
                        ended_by_known_text(total_));
 }
 
-std::string Summary::notes_on(std::size_t scenario) const {
-    return exemption_counts(tallies_[scenario], seed_of) +
-           coverage_and_advice(tallies_[scenario], seed_of);
-}
-
-// Returns the JUnit case that stands for a whole scenario. Its name is the same whatever happens,
-// so a CI server can show that a scenario broke, and that it was fixed. A scenario without a
-// problem counts as skipped, and not as passed, if its runs prove nothing or didn't finish.
-JunitCase Summary::case_of_scenario(std::size_t index,
-                                    const std::vector<CampaignProblem>& all_problems) const {
-    using enum JunitCase::Outcome;
-    JunitCase test{.name = printable(plan_.scenarios[index].name), .time = times_[index]};
-    for (const CampaignProblem& problem : all_problems) {
-        if (problem.scenario != index) continue;
-        if (test.outcome != failed) {  // a case has one message, so the first problem gives it
-            test.outcome = failed;
-            test.message = printable(problem.finding.sentence);
-            test.type = scenarios::name_of(problem.finding.verdict);
-        }
-        test.details += line_of(problem) + how_to_repeat(problem);
-    }
-    test.details += notes_on(index);
-    if (test.outcome == failed) return test;
-
+// A scenario counts as skipped, and not as passed, if its runs prove nothing or didn't finish.
+ListedScenario Summary::listed_scenario(std::size_t index) const {
     const scenarios::Tally& tally = tallies_[index];
-    test.outcome = skipped;
+    ListedScenario scenario{
+        .name = plan_.scenarios[index].name,
+        .ended_runs = tally.ended,
+        .has_passed_run = tally.passed > 0,
+        .notes = exemption_counts(tally, seed_of) + coverage_and_advice(tally, seed_of),
+        .time = times_[index]};
     if (tally.runs == 0)
-        test.message = "not reached";
+        scenario.why_skipped = "not reached";
     else if (tally.ended > 0 && tally.passed == 0)
-        test.message = "a known failure ended " + counted(tally.ended, "run");
+        scenario.why_skipped = "a known failure ended " + counted(tally.ended, "run");
     else if (tally.inapplicable > 0 && tally.passed == 0)
-        test.message = "not applicable in " + counted(tally.inapplicable, "run");
+        scenario.why_skipped = "not applicable in " + counted(tally.inapplicable, "run");
     else if (index >= finished_scenarios_)
-        test.message = "unfinished after " + counted(tally.runs, "run");
-    else
-        test.outcome = passed;
-    return test;
-}
-
-// Returns the JUnit XML, with one test case for each problem and one for each scenario.
-std::string Summary::junit() const {
-    using enum JunitCase::Outcome;
-    const std::vector<CampaignProblem> all_problems = problems();
-    std::vector<JunitCase> cases;
-    for (const CampaignProblem& problem : all_problems) {
-        const scenarios::Finding& finding = problem.finding;
-        cases.push_back({finding.id, failed, printable(finding.sentence),
-                         scenarios::name_of(finding.verdict),
-                         line_of(problem) + how_to_repeat(problem)});
-        if (!problem.scenario) continue;
-        cases.back().name.insert(0, printable(plan_.name_of_scenario(*problem.scenario)) + ": ");
-        cases.back().details += notes_on(*problem.scenario);
-    }
-    for (std::size_t i = 0; i < plan_.scenarios.size(); ++i) {
-        const JunitCase whole = case_of_scenario(i, all_problems);
-        cases.push_back(whole);
-        const scenarios::Tally& tally = tallies_[i];
-        // `ended` counts the runs that a known failure has cut short. They get a case of their own,
-        // unless the scenario's case is already skipped because of them.
-        if (tally.ended > 0 && (tally.passed > 0 || whole.outcome == failed))
-            cases.push_back({whole.name + ": " + scenarios::ended_by_known, skipped,
-                             "a known failure ended " + counted(tally.ended, "run")});
-    }
-    const scenarios::RunResult together = judge_whole_campaign();
-    for (const scenarios::Finding& advice : together.advice)
-        // Advice fails nothing, so its case has no message and no type, but only details.
-        cases.push_back({advice.id, passed, "", "", line_for(advice)});
-    for (const scenarios::Exemption& exemption : together.exemptions)
-        cases.push_back({printable(exemption.id), skipped, line_for(exemption)});
-    for (const scenarios::Exemption& left_out : plan_.left_out)
-        cases.push_back({printable(left_out.what), skipped, "not applicable: " + left_out.reason});
-    return junit_text(plan_.raft_name.empty() ? "whitewater" : plan_.raft_name, cases);
+        scenario.why_skipped = "unfinished after " + counted(tally.runs, "run");
+    return scenario;
 }
 
 std::string ended_by_known_text(const scenarios::Tally& tally) {

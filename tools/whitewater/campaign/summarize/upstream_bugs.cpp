@@ -11,7 +11,6 @@
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/support/library.hpp"
-#include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -26,20 +25,6 @@ bool may_be_upstream_bug(const ListedFailure& failure) {
     if (failure.folder.empty()) return false;
     if (failure.status != found) return failure.status == unattributed || failure.status == old;
     return !scenarios::FailureFolder(failure.folder).has(scenarios::failure_files::difference);
-}
-
-// Returns an empty set if there is no shrunk run. The original has most ingredients by chance.
-scenarios::Ingredients ingredients_of_shrunk_run(const scenarios::FailureFolder& folder) {
-    if (!folder.has(scenarios::failure_files::shrunk)) return {};
-    const Result<sim::Trace> trace =
-        load_trace(folder.file(scenarios::failure_files::shrunk_trace));
-    if (!trace) return {};
-    const Result<scenarios::Scenario> scenario = scenarios::parse(trace.value().scenario, "");
-    const std::vector<scenarios::Finding> findings = scenarios::findings_of(trace.value());
-    if (!scenario || findings.empty()) return {};
-    scenarios::Ingredients ingredients = ingredients_of(trace.value(), findings.front());
-    ingredients.merge(ingredients_of(scenario.value().setup, nullptr));
-    return ingredients;
 }
 
 }  // namespace
@@ -97,7 +82,9 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
     if (raft.empty() || !may_be_upstream_bug(failure)) return {};
     const auto known = known_bugs_in(upstream_of(raft));
     if (!known) return {};  // @upstream has no folder for this library
-    const auto ingredients = ingredients_of_shrunk_run(scenarios::FailureFolder(failure.folder));
+    // The original run has most ingredients by chance, so only a shrunk one counts.
+    const auto ingredients = shrunk_ingredients(FailureFolder(failure.folder), std::nullopt)
+                                 .value_or(scenarios::Ingredients());
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
     for (const scenarios::KnownBug& bug : known.value()) {
@@ -142,7 +129,7 @@ std::vector<ListedFailure> listed_sightings(const scenarios::BugList& list,
                             .first_run = summary.run_name(example.run),
                             .command = example.command,
                             .is_of_bug_list = true};
-        add_other_ids_and_scenarios(sighting.ids, {}, summary.plan(), entry);
+        add_other_ids(sighting.ids, entry);
         if (sighting.bugs.size() == 1) {
             entry.reason = sighting.bugs.begin()->second->title;
             entry.link = sighting.bugs.begin()->second->link;

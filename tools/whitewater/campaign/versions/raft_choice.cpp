@@ -235,7 +235,6 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
     if (const auto errors = open_chosen_raft(parsed, options); !errors.empty())
         return report_errors(errors);
     if (const auto errors = add_old_version(options); !errors.empty()) return report_errors(errors);
-    options.is_raft_of_project = options.project != nullptr && uses_raft_of_project(parsed);
     note_chosen_raft(parsed, options);
     // A pass must not be mistaken for one of the project's Raft, or the other way around.
     if (const Result<Project> project = project_here();
@@ -248,27 +247,25 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
     return fit_to_raft(options, scenarios);
 }
 
-// `replay FOLDER` runs a folder's Raft only if that is bundled or the project's, and inside a
-// project, it needs to be told about any other.
+// The project's Raft needs no name, which also keeps a command right in another clone. Inside a
+// project, our own Raft needs one.
 void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     const Result<Project> project = project_here();
     const bool is_by_project = options.project != nullptr && uses_raft_of_project(parsed);
     if (options.guest == nullptr) {
-        if (project && !is_by_project) options.replay_option = " --no-project";
+        if (project && !is_by_project) options.raft_option = " --no-project";
         return;
     }
     const scenarios::RaftSource& source = options.guest->source();
     if (is_by_project && !source.command.empty())
         options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
-    std::error_code ignored;
-    const std::string old_files =
-        std::filesystem::exists(source.upgrade_from, ignored) ? upgrade_words(source) : "";
-    if (is_by_project || (!project && is_bundled_release(source)))
-        options.replay_option = old_files;
-    else if (project && is_raft_of(project.value(), source))
-        options.replay_option = " --project" + old_files;  // `cargo test` has named a copy
+    if (is_by_project)
+        options.raft_option = upgrade_words(source);
+    else if (options.project != nullptr && is_raft_of(*options.project, source))
+        options.raft_option = " --project" + upgrade_words(source);  // `cargo test` names a copy
     else
-        options.replay_option = " " + raft_words(source);
+        options.raft_option = " " + raft_words(source);
+    for (const std::string& flag : options.terms.flags()) options.raft_option += " " + flag;
 }
 
 // names_library() rules out a shared object whose file name only begins with '@'.

@@ -77,21 +77,20 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
                         .finding = example.finding,
                         .runs = failures.size(),
                         .first_run = summary_.run_name(example.run),
-                        .command = without_comment(summary_.plan(), example.command)};
+                        .command = example.command};
     std::set<std::string> ids;
     for (const SuspectedFailure* compared : failures) {
         ids.merge(ids_of(compared->failure));
         add_scenario_file(compared->failure.run, entry);
     }
-    ids.erase(example.finding.id);
-    entry.other_ids = {ids.begin(), ids.end()};
+    add_other_ids(ids, entry);
     if (suspect.attribution == Attribution::old) return entry;
 
     entry.status = ListedFailure::Status::unattributed;
     entry.folder = pipeline_.store().save_suspect(example);
     entry.notes = {evidence_for(suspect, "the change", plan_.name_of_base()),
                    fmt::format("whitewater replay {}{} --base {}", shell_word(entry.folder),
-                               plan_.options.replay_option, shell_word(plan_.base.name))};
+                               plan_.options.raft_option, shell_word(plan_.base.name))};
     return entry;
 }
 

@@ -237,7 +237,7 @@ class TestPlanner {
             digest.notes.emplace_back(
                 "if the library's interface has changed, run 'whitewater init --own-adapter', and "
                 "port that copy");
-        write_markdown(digest, plan_.options);
+        write_summary_files(digest, {.markdown_file = plan_.options.markdown_file});
     }
 
     void check_with_raft() {

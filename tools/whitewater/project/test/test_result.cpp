@@ -31,7 +31,8 @@ ListedFailure entry_for_kept(const scenarios::KeptStatus& status) {
     ListedFailure entry{.status = ListedFailure::Status::is_new,
                         .finding = kept.examples.front().finding,
                         .runs = status.runs,
-                        .folder = kept.folder};
+                        .folder = kept.folder,
+                        .scenario = kept.folder};
     if (status.failing) {
         entry.command = "whitewater replay --explain " + shell_word(status.failing->folder);
         entry.needs = scenarios::main_ingredient_phrases(status.failing->cause.needs);
@@ -57,9 +58,11 @@ std::vector<ListedFailure> listed_kept(const scenarios::KnownCauses& known, cons
     for (const scenarios::KeptStatus& status : known.statuses()) {
         if (!status.kept->entry && !status.failing) continue;
         ListedFailure& entry = entries.emplace_back(entry_for_kept(status));
-        add_other_ids_and_scenarios(status.ids, status.scenarios, plan, entry);
+        add_other_ids(status.ids, entry);
         // The reruns of a kept failure count as a scenario that is named after its folder.
-        std::erase(entry.other_scenarios, status.kept->folder);
+        for (const std::size_t i : status.scenarios)
+            if (plan.name_of_scenario(i) != entry.scenario)
+                entry.other_scenarios.push_back(plan.name_of_scenario(i));
     }
     return entries;
 }
