@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <sstream>
 
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -39,48 +38,6 @@ std::string command_without_comment(const FailureOrigin& origin, const std::stri
     command += " " + raft_words(origin.source);
     for (const std::string& flag : origin.raft_flags) command += " " + flag;
     return command;
-}
-
-// Returns where the Raft under test is, for verdict.json. A user may move the failure's folder
-// alone, or together with the Raft. So this saves the working directory both as an absolute path
-// and relative to the folder, and lists the files by which a replay can recognize it.
-nlohmann::ordered_json source_json(const RaftSource& source, const std::string& folder) {
-    std::error_code ignored_error;
-    std::vector<std::string> files;
-    for (const std::string& path : {source.file, source.checkout})
-        if (std::filesystem::exists(path, ignored_error))
-            files.push_back(path);  // @etcd is no file
-    std::istringstream words(source.command);
-    for (std::string word; words >> word;)
-        if (std::filesystem::is_regular_file(word, ignored_error)) files.push_back(word);
-    const std::filesystem::path here = std::filesystem::current_path(ignored_error);
-    nlohmann::ordered_json json;
-    // A source has a file or a command, so one of the two strings is empty.
-    json[source.file.empty() ? "command" : "file"] = source.file + source.command;
-    if (!source.version.empty()) json["version"] = source.version;
-    if (!source.checkout.empty()) json["checkout"] = source.checkout;
-    if (!source.upgrade_from.empty()) json["upgrade_from"] = source.upgrade_from;
-    json["directory"] = here.string();
-    json["directory_from_folder"] =
-        std::filesystem::proximate(here, here / folder, ignored_error).string();
-    json["needs"] = files;
-    return json;
-}
-
-Json verdict_json(const Scenario& scenario, const RunResult& result, const FailureOrigin& origin,
-                  const std::string& folder) {
-    Json json = parse_json(to_json(scenario, result, WHITEWATER_VERSION, nullptr));
-    json["format"] = folder_format_version;
-    json["options"] = json_of(origin.options);
-    if (!origin.behind.empty()) json["options"]["behind"] = origin.behind;
-    if (was_ended_by_storm(result) || scenario.source.has_storm_limit) json["storm_limit"] = true;
-    if (!origin.raft_flags.empty()) json["raft_flags"] = origin.raft_flags;
-    if (!origin.source.is_empty()) json["raft_source"] = source_json(origin.source, folder);
-    if (!origin.test_command.empty()) json["test_command"] = origin.test_command;
-    if (origin.defaults.empty()) return json;
-    json["raft_defaults"] = json["raft_options"] = origin.defaults;
-    json["raft_options"].update(scenario.setup.options);
-    return json;
 }
 
 // Removes the files of an earlier failure, except those that are always overwritten. Unknown files
@@ -150,8 +107,6 @@ bool FolderWriter::save_without_report(const FailureFolder& folder, const Scenar
                                        const RunResult& result, const std::string& symptom) {
     Json verdict = verdict_json(scenario, result, failure_origin_, folder.path());
     if (!symptom.empty()) verdict["symptom"] = symptom;
-    for (const Finding& finding : result.findings)
-        if (!finding.exit_path.empty()) verdict["exit_path"] = finding.exit_path;
     if (!begin(folder, with_found_with(print(scenario), failure_origin_.raft), json_line(verdict)))
         return false;
     if (!result.standard_error.empty())

@@ -3,37 +3,17 @@
 
 #include <cstdint>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "scenarios/harm/search.hpp"
 #include "scenarios/report/markdown/failure_report.hpp"
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/report/saved/saved_options.hpp"
+#include "scenarios/report/saved/verdict_file.hpp"
 
 namespace whitewater::scenarios {
 
 class FoundFiles;
-
-// How the failure was found: the options, the Raft, and the test program. The folder saves this, so
-// that the failure can be repeated.
-struct FailureOrigin {
-    SavedOptions options;  // without the settings that the scenario has
-    std::string raft{};    // the Raft's title and hash; empty for our own Raft
-    RaftSource source{};   // relative to the working directory
-    std::vector<std::string> raft_flags{};
-    // The command of a test program that repeats the failure; empty for the command line.
-    std::string test_command{};
-    bool needs_test = false;     // only the test program can repeat the failure
-    OptionValues defaults{};     // the default values of the adapter's options
-    bool is_course_lab = false;  // the Raft is a student's solution of MIT's lab
-    // The IDs in `options.known` that no user has declared. They are other failures of the run,
-    // which would hide this one.
-    std::set<std::string> behind{};
-    std::string raft_option{};  // what a command needs to select the Raft, after a space
-};
 
 // Decides what each file holds. A derived class says how runs are made and bytes are stored.
 class FolderWriter {

@@ -76,8 +76,9 @@ std::vector<Diagnostic> TestProject::read(const std::string& file) {
     // A test program holds only one version, so it leaves failures of upgrades to `whitewater
     // test`.
     for (KeptFailure& failure : kept_)
-        std::erase_if(failure.examples,
-                      [](const KeptExample& example) { return !example.upgrade_from.empty(); });
+        std::erase_if(failure.examples, [](const KeptExample& example) {
+            return !example.source.upgrade_from.empty();
+        });
     causes_ = std::make_shared<scenarios::KnownCauses>();
     for (const auto& [name, value] : project.options) options_[name] = value.text;
     for (const scenarios::ProjectValue& setting : project.settings)

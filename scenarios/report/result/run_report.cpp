@@ -189,24 +189,8 @@ std::string details(const RunResult& result, Wording wording) {
     return text;
 }
 
-std::string failure(const Scenario& scenario, const RunResult& result,
-                    const std::string& reproduction) {
-    return fmt::format("{}reproduce with\n  {}\n", failure_lines(scenario, result, {}),
-                       reproduction);
-}
-
 std::string failure_lines(const Scenario& scenario, const RunResult& result,
-                          const kv::Explanation& explanation, Wording wording) {
-    const Finding& first = result.findings.front();
-    FailureWords words;
-    if (is_told(first, explanation))
-        words.account = fmt::format("  {}\n{}", printable(summary_headline(first, explanation)),
-                                    moment_and_hint(first));
-    return failure_lines_with(scenario, result, words, wording);
-}
-
-std::string failure_lines_with(const Scenario& scenario, const RunResult& result,
-                               const FailureWords& words, Wording wording) {
+                          const FailureWords& words, Wording wording) {
     constexpr std::size_t most_described = 3;
     const Finding& first = result.findings.front();
     std::string text = failed_line(scenario, first);

@@ -28,15 +28,6 @@ enum class Wording : std::uint8_t { complete, plain };
 // Returns the details of a run that passed, as a few indented lines.
 std::string details(const RunResult& result, Wording wording = Wording::complete);
 
-// Describes a failure: the verdict, the line of the scenario, what happened, and when. Then come
-// other findings, the ID, and the command that reproduces the run.
-std::string failure(const Scenario& scenario, const RunResult& result,
-                    const std::string& reproduction);
-
-// Does the same without the command. Leaves out the sentences that the explanation will tell.
-std::string failure_lines(const Scenario& scenario, const RunResult& result,
-                          const kv::Explanation& explanation, Wording wording = Wording::complete);
-
 // The parts of a failure's lines that the caller has worded.
 struct FailureWords {
     std::string common_name;  // such as "stale read"; may be empty
@@ -45,8 +36,10 @@ struct FailureWords {
     std::string account;
     std::string stack{};  // escaped lines that replace the quote from standard error, if any
 };
-std::string failure_lines_with(const Scenario& scenario, const RunResult& result,
-                               const FailureWords& words, Wording wording);
+// Describes a failure: the verdict, the line of the scenario, what happened, and when. Then come
+// other findings, and the ID.
+std::string failure_lines(const Scenario& scenario, const RunResult& result,
+                          const FailureWords& words, Wording wording);
 
 // Returns true if a step of the explanation states the finding.
 bool is_told(const Finding& finding, const kv::Explanation& explanation);

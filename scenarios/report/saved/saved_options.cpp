@@ -1,12 +1,14 @@
-// Writes the options as JSON and as words of a command, and the Raft as a comment.
+// Keeps the options as JSON, spells them as words of a command, and names the Raft in a comment.
 #include "scenarios/report/saved/saved_options.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <stdexcept>
 
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
@@ -30,6 +32,22 @@ nlohmann::ordered_json json_of(const SavedOptions& options) {
     if (options.max_events) json["max_events"] = *options.max_events;
     if (options.fail_idle) json["fail_idle"] = true;
     return json;
+}
+
+SavedOptions saved_options_in(const nlohmann::ordered_json& json) {
+    SavedOptions options;
+    json.at("set").get_to(options.settings);
+    json.at("known").get_to(options.known);
+    json.at("strict").get_to(options.strict);
+    options.fail_idle = json.value("fail_idle", false);
+    if (json.contains("fail_on")) {
+        options.fail_on = raft::gravity_named(json.at("fail_on").get<std::string>());
+        // An unknown name gives nullopt, which is less than any gravity. Harm always fails a run.
+        if (options.fail_on <= raft::Gravity::harm)
+            throw std::invalid_argument("fail_on is neither advice nor hazard");
+    }
+    if (json.contains("max_events")) options.max_events = count_in(json.at("max_events"));
+    return options;
 }
 
 std::string option_words(const SavedOptions& options) {

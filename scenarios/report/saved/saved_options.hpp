@@ -31,6 +31,8 @@ inline constexpr std::string_view raft_option_prefix = "option ";
 std::optional<std::string> raft_option_in(const std::string& setting);
 
 nlohmann::ordered_json json_of(const SavedOptions& options);
+// Reads what json_of() has written. Throws if a value is invalid.
+SavedOptions saved_options_in(const nlohmann::ordered_json& json);
 
 // Returns the options for a shell, each after a space.
 std::string option_words(const SavedOptions& options);

@@ -93,14 +93,6 @@ void add_unexplained(const ObservedRun& run, std::vector<FailedRun>& failures) {
 
 }  // namespace
 
-// n2 serves an unconfirmed read, and much later a stale one, which sets the verdict. So the first
-// failure is behind read_covers_writes.stale_index. But as a value of --known, that ID also covers
-// the unconfirmed read, whose check was split off from it.
-std::set<std::string> ids_that_hide(const std::string& symptom,
-                                    const std::set<std::string>& behind) {
-    return raft::excuses_for(symptom, "", behind);
-}
-
 // Divides a run's findings into separate failures, so that one bug doesn't hide another. Each pass
 // takes the earliest remaining finding, and repeats the run with that ID as known. The findings
 // that the judge then excuses are its consequences, and the next pass looks at the rest.
@@ -158,8 +150,11 @@ std::vector<FailedRun> failures_in(const ObservedRun& run, const RerunFunction& 
     // The run's worst finding sets the verdict without any --known, so nothing hides it.
     for (FailedRun& failure : failures)
         if (failure.finding.id == run.result.findings.front().id) failure.behind.clear();
+    // Nor may an ID hide the failure itself. n2 serves an unconfirmed read, and much later a stale
+    // one, which sets the verdict. So the first failure is behind read_covers_writes.stale_index.
+    // But as a value of --known, that also covers the unconfirmed read, whose check was split off.
     for (FailedRun& failure : failures)
-        for (const std::string& id : ids_that_hide(failure.pattern.symptom, failure.behind))
+        for (const std::string& id : raft::excuses_for(failure.pattern.symptom, "", failure.behind))
             failure.behind.erase(id);
     return failures;
 }

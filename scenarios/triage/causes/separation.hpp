@@ -24,10 +24,6 @@ struct ObservedRun {
 using RerunFunction =
     std::function<ObservedRun(const std::set<std::string>& known, std::uint64_t events)>;
 
-// Returns those IDs of `behind` that, as known findings, would also hide the failure `symptom`.
-std::set<std::string> ids_that_hide(const std::string& symptom,
-                                    const std::set<std::string>& behind);
-
 // How far failures_in() looks.
 enum class SeparationScope : std::uint8_t {
     as_run,     // stop once each finding of the original run belongs to a failure

@@ -21,38 +21,6 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// Reads a saved failure's verdict.json into `example`: its first finding, and the options and the
-// Raft with which it was found. Fields that older versions didn't write get defaults. Returns the
-// errors, if any.
-std::vector<Diagnostic> read_finding(const FailureFolder& folder, KeptExample& example) {
-    const std::string text = folder.text_of(failure_files::verdict);
-    return read_json(text, {folder.file(failure_files::verdict), 1, 1}, [&](const Json& json) {
-        const Json& saved = json.at("findings").at(0);
-        Finding& finding = example.finding;
-        saved.at(saved.contains("id") ? "id" : "signature").get_to(finding.id);
-        saved.at("sentence").get_to(finding.sentence);
-        saved.at("line").get_to(finding.where.line);
-        finding.verdict = verdict_named(saved.value("verdict", "")).value_or(Verdict::safety);
-        if (const Json gravity = saved.value("gravity", Json()); gravity.is_string())  // or null
-            finding.gravity =
-                raft::gravity_named(gravity.get<std::string>()).value_or(finding.gravity);
-        finding.subcase = stored_subcase(finding, saved.value("subcase", ""));
-        const Json& options = json.at("options");
-        options.at("known").get_to(example.options.known);
-        example.options.strict = options.value("strict", false);
-        example.options.fail_on = raft::gravity_named(options.value("fail_on", ""));
-        example.raft = json.value("raft", "");
-        example.saved_by = json.value("version", "");
-        example.symptom = json.value("symptom", "");
-        for (const std::string& id :
-             ids_that_hide(example.symptom, options.value("behind", std::set<std::string>())))
-            example.options.known.erase(id);
-        example.has_storm_limit = json.value("storm_limit", false);
-        example.defaults = json.value("raft_defaults", OptionValues());
-        example.upgrade_from = json.value("raft_source", Json::object()).value("upgrade_from", "");
-    });
-}
-
 // Adds the IDs that a stall may have today to a cause from version 0.3, which used one ID for
 // several kinds of stalls.
 void add_variants_of_stalls(FailureCause& cause) {
@@ -152,8 +120,12 @@ Result<KeptExample> read_example(const std::string& folder) {
                           fmt::format("this is not a failure folder, which has {} and {}",
                                       failure_files::verdict, failure_files::scenario),
                           ""};
-    KeptExample example{folder};
-    if (const auto errors = read_finding(files, example); !errors.empty()) return errors;
+    KeptExample example;
+    const auto read = [&](const Json& json) { example = {saved_verdict_in(json), folder}; };
+    const Place place{files.file(failure_files::verdict), 1, 1};
+    if (auto errors = read_json(files.text_of(failure_files::verdict), place, read);
+        !errors.empty())
+        return errors;
     std::vector<const char*> names{failure_files::scenario};
     // Don't use the shrunk scenario if a step failed. Shrinking removed earlier steps, and without
     // those, the step may fail with any Raft.
@@ -173,7 +145,7 @@ Result<KeptExample> read_example(const std::string& folder) {
     // upgrades, and suffices, so tests needn't build the old version.
     if (!mixes_versions(example.forms.front())) {
         std::erase_if(example.forms, mixes_versions);
-        example.upgrade_from.clear();
+        example.source.upgrade_from.clear();
     }
     if (is_about_steps(example.finding)) return example;
     if (const auto errors = read_cause(files, example); !errors.empty()) return errors;
@@ -238,7 +210,7 @@ std::vector<Diagnostic> mistakes_in(const Project& project, const std::vector<Ke
         for (const KeptExample& example : failure.examples) {
             // Such an example runs with its own old version, and is checked once that is open.
             const bool is_mixed = guest != nullptr && guest->mixed() != nullptr;
-            if (!example.upgrade_from.empty() && !is_mixed) continue;
+            if (!example.source.upgrade_from.empty() && !is_mixed) continue;
             for (const Scenario& form : example.forms)
                 if (auto errors = mistakes_of(form); !errors.empty()) return errors;
             if (const std::string mistake = mistake_in_needs(example, adapter); !mistake.empty())

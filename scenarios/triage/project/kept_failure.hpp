@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/report/saved/verdict_file.hpp"
 #include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/triage/project/project.hpp"
 
@@ -15,22 +16,14 @@ namespace whitewater::scenarios {
 
 inline constexpr const char* kept_failures_folder = "whitewater/failures";
 
-struct KeptExample {
+// Its `source.upgrade_from` is empty unless one of its scenarios has upgrades.
+struct KeptExample : SavedVerdict {
     std::string folder{};
-    Finding finding{};
-    std::string raft{};             // the Raft with which it was found; empty for our own
-    SavedOptions options{};         // only `known`, `strict`, and `fail_on`
     std::vector<Scenario> forms{};  // its shrunk and original scenario, with the project's options
     std::optional<FailureCause> cause{};  // nullopt unless a search or `keep` has determined it
-    std::uint64_t patience = 1;           // multiplies the number of other seeds that it gets
-    std::string symptom{};                // the ID with which the failure began; empty if unknown
-    OptionValues defaults{};              // the defaults of the adapter's options when it was found
-    std::string upgrade_from{};           // the old version, if one of its scenarios has upgrades
-    std::string saved_by{};               // the version of Whitewater that has found it
-    std::optional<FailureCause>
-        found_cause{};             // that of the search, whatever `known_bug_file` says
-    ProjectValue written_needs{};  // as in KnownBug
-    bool has_storm_limit = false;  // as in Source
+    std::optional<FailureCause> found_cause{};  // that of the search, whatever bug.txt says
+    std::uint64_t patience = 1;                 // multiplies the number of other seeds that it gets
+    ProjectValue written_needs{};               // as in KnownBug
 
     // Adds the `known`, `strict`, and `fail_on` with which the example failed to `today`, which is
     // a RunOptions or a SavedOptions.

@@ -143,7 +143,8 @@ TEST(Exemptions, AreInEveryFormOfTheResult) {
     const auto json = nlohmann::json::parse(to_json(run.scenario, run.result, "", nullptr));
     EXPECT_EQ(json["exemptions"][0]["id"], "recovery.lost_disk");
     const TracedRun failed("nodes 3\nliveness off\nwait 1s\nexpect leaders = 2\n");
-    EXPECT_NE(failure(failed.scenario, failed.result, "").find("exempt: recovery, because"),
+    EXPECT_NE(failure_lines(failed.scenario, failed.result, {}, Wording::complete)
+                  .find("exempt: recovery, because"),
               std::string::npos);
 }
 

@@ -74,7 +74,8 @@ TEST(FindingId, IsTheSignatureOfANewCheck) {
 
 TEST(FindingId, IsWhatAReportPrints) {
     const TracedRun bug(in_library("bugs/half_is_a_quorum"), two_leaders_seed);
-    EXPECT_NE(failure(bug.scenario, bug.result, "").find("id: election_safety.two_leaders\n"),
+    EXPECT_NE(failure_lines(bug.scenario, bug.result, {}, Wording::complete)
+                  .find("id: election_safety.two_leaders\n"),
               std::string::npos);
 }
 

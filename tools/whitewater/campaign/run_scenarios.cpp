@@ -244,8 +244,7 @@ class Runner final : RunSource {
             return files_.print_failure(current_, to_print(result), reproduction(result));
         const std::string account =
             fmt::format("  It first violates the same invariant as seed {}.\n", first->second);
-        print_wrapped(
-            failure_lines_with(scenario(), to_print(result), {"", account}, files_.wording()));
+        print_wrapped(failure_lines(scenario(), to_print(result), {"", account}, files_.wording()));
     }
 
     std::optional<scenarios::UpgradeVerdict> verdict_on_upgrade(const RunRecord& record) {

@@ -4,7 +4,7 @@
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/summary.hpp"
-#include "tools/whitewater/campaign/trials/shrink_alone.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -72,9 +72,9 @@ class Shrink {
     void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
         const scenarios::Finding& found = shrunk.finding;
         const SavedVerdict& saved = file.saved;
-        const bool is_same = saved.is_about(found) &&
-                             saved.raft.empty() == options_.raft().empty() &&
-                             saved.terms == options_.terms && saved.options == options_;
+        const bool is_same =
+            found.is_stored_as(saved.finding.id) && saved.raft.empty() == options_.raft().empty() &&
+            saved.raft_flags == options_.terms.flags() && saved.options == options_;
         const FailureFolder folder(file.folder);
         if (!is_same)
             return print_err("{} stays as it is, because its failure or its options differ\n",

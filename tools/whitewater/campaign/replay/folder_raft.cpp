@@ -9,6 +9,7 @@
 
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
+#include "tools/whitewater/campaign/versions/base.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -32,10 +33,11 @@ const std::string& path_of_failure(const FailureFile& file) {
 }
 
 // Returns the saved Raft as seen from here, if its relative paths start in `directory`.
-RaftSource seen_from_here(const SavedRaft& saved, const fs::path& directory) {
+RaftSource seen_from_here(const SavedVerdict& saved, const fs::path& directory) {
     RaftSource source = saved.source;
     for (std::string* path : {&source.file, &source.checkout}) {
-        const bool is_needed = std::count(saved.needs.begin(), saved.needs.end(), *path) > 0;
+        const bool is_needed =
+            std::count(saved.raft_files.begin(), saved.raft_files.end(), *path) > 0;
         if (is_needed && directory != ".") *path = (directory / *path).lexically_normal();
     }
     return source;
@@ -56,7 +58,7 @@ std::vector<Diagnostic> open_project_for(const FailureFile& file, const Parsed& 
                                          SimulationOptions& options) {
     if (parsed.has("project")) return open_chosen_raft(parsed, options);
     // A trace, or the folder of a kit's unit test, has only the name of its Raft.
-    const bool has_source = !file.saved.source.source.is_empty();
+    const bool has_source = !file.saved.source.is_empty();
     if (has_source ? !names_raft_of(*options.project, file)
                    : file.saved.raft.empty() != raft_of(*options.project).is_empty())
         return {other_raft_error(file)};
@@ -83,9 +85,9 @@ bool vouches_for(const Project& project, const fs::path& old_version, const Fail
 // release, or a revision of the user's own repository, is no stranger's code, but a path may be.
 std::vector<Diagnostic> add_saved_old_version(const FailureFile& file, const Parsed& parsed,
                                               SimulationOptions& options) {
-    const std::string& name = file.saved.source.source.upgrade_from;
+    const std::string& name = file.saved.source.upgrade_from;
     if (name.empty() || !mixes_versions(file.scenario)) return {};
-    const Result<std::string> found = directory_of(file.saved.source, file.folder);
+    const Result<std::string> found = directory_of(file.saved, file.folder);
     const fs::path directory = found ? found.value() : ".";
     if (options.upgrade_from.empty()) {
         std::error_code ignored;
@@ -116,7 +118,7 @@ std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& par
     if (!names_raft(parsed) && options.project != nullptr) {
         if (auto errors = open_project_for(file, parsed, options); !errors.empty()) return errors;
     } else if (!names_raft(parsed) && !file.saved.raft.empty()) {
-        if (!names_library(file.saved.source.source.file))
+        if (!names_library(file.saved.source.file))
             if (const auto error = option_without_library(parsed)) return {*error};
         const auto guest = open_saved_raft(file, build_request_of(parsed), options.terms);
         if (!guest) return guest.errors();
@@ -127,7 +129,7 @@ std::vector<Diagnostic> open_raft_for(const FailureFile& file, const Parsed& par
 }
 
 bool names_raft_of(const Project& project, const FailureFile& file) {
-    const SavedRaft& saved = file.saved.source;
+    const SavedVerdict& saved = file.saved;
     if (is_raft_of(project, seen_from_here(saved, project.path_of(".")))) return true;
     const Result<std::string> directory = directory_of(saved, file.folder);
     return directory && is_raft_of(project, seen_from_here(saved, directory.value()));
@@ -135,7 +137,7 @@ bool names_raft_of(const Project& project, const FailureFile& file) {
 
 Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const BuildRequest& request,
                                                Guest::Terms terms) {
-    SavedRaft saved = file.saved.source;
+    SavedVerdict saved = file.saved;
     if (saved.source.is_empty()) {
         Diagnostic error = unnamed_raft_error(path_of_failure(file), file.saved.raft);
         if (!file.saved.test_command.empty())
@@ -143,7 +145,7 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Bu
         return error;
     }
     const bool is_requested = !request.version.empty() || !request.checkout.empty();
-    if (is_requested) std::erase(saved.needs, std::exchange(saved.source.checkout, ""));
+    if (is_requested) std::erase(saved.raft_files, std::exchange(saved.source.checkout, ""));
     const Result<std::string> directory = directory_of(saved, file.folder);
     if (!directory) return directory.errors();
     RaftSource source = seen_from_here(saved, directory.value());
@@ -158,9 +160,7 @@ Result<std::shared_ptr<Guest>> open_saved_raft(const FailureFile& file, const Bu
                                               "project's; to run it{}, add {}",
                                               place, words));
     print_err("using the folder's Raft{}: {}\n", place, words);
-    if (source.file.empty()) return Guest::start(source.command, terms, directory.value());
-    if (!names_library(source.file)) return Guest::open(source.file, terms);
-    return Guest::build(source.file, {source.version, source.checkout}, terms);
+    return open_raft_at(source, terms, directory.value());
 }
 
 }  // namespace whitewater::tools

@@ -55,8 +55,8 @@ class Replay {
     int run() {
         Scenario shown = options_.scenarios.front();
         RunResult result;
-        const bool is_shrunk = !failure_.saved.of_property && choose_run(shown, result);
-        if (failure_.saved.of_property) result = result_for_property(shown);
+        const bool is_shrunk = !failure_.saved.is_of_property() && choose_run(shown, result);
+        if (failure_.saved.is_of_property()) result = result_for_property(shown);
         if (!is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
@@ -74,7 +74,7 @@ class Replay {
             std::string command = failure_.is_trace
                                       ? command_to_replay(options_, failure_.trace_file)
                                       : command_to_run(options_, shown.source.file, seed);
-            if (failure_.saved.of_property) command = printable(failure_.saved.test_command);
+            if (failure_.saved.is_of_property()) command = printable(failure_.saved.test_command);
             show(shown, result, command);
             RunRecord record = record_of({result.seed}, {result});
             if (record.has_failed())
@@ -101,13 +101,14 @@ class Replay {
             shrunk_result = result_in_new_process(shrunk, options_);
         // If the failure is a step such as `expect`, the original run decides. Shrinking has
         // removed the steps before it, so the shrunk scenario may fail even with a correct Raft.
-        const bool is_of_step = failure_.saved.is_of_step;
+        const bool is_of_step = failure_.saved.is_of_step();
         if (!shrunk_result || !has_saved_failure(*shrunk_result) || is_of_step) {
             result = result_in_new_process(shown, options_);
             if (was_interrupted(result)) return false;
             // A change of the code may only have moved the failure to another seed.
             const bool seems_gone = !has_saved_failure(result) && !is_excused(result);
-            if (seems_gone && !failure_.saved.id.empty()) try_other_scenarios(shown, result);
+            if (seems_gone && !failure_.saved.finding.id.empty())
+                try_other_scenarios(shown, result);
             if (!has_saved_failure(result) && forget_undeclared()) {
                 result = result_in_new_process(shown, options_);
                 if (shrunk_result) shrunk_result = result_in_new_process(shrunk, options_);
@@ -137,7 +138,8 @@ class Replay {
         if (was_interrupted(result)) return result;
         if (fmt::format("{:016x}", result.fingerprint) == failure_.saved.fingerprint) {
             remark_ = "this run is identical to the one in which the test's property failed\n";
-            result.findings = {*failure_.saved.of_property};
+            result.findings = {failure_.saved.finding};
+            result.findings.front().where = {};  // a property has no line of the scenario
         } else if (result.verdict == Verdict::passed || result.verdict == Verdict::vacuous) {
             result.findings = {scenarios::make_finding(
                 Verdict::undecided, undecided_property,
@@ -152,16 +154,17 @@ class Replay {
     bool has_saved_failure(const RunResult& result) const {
         const SavedVerdict& saved = failure_.saved;
         const auto is_symptom = [&saved](const scenarios::Finding& finding) {
-            return saved.symptom.empty() ? saved.is_about(finding) : finding.id == saved.symptom;
+            return saved.symptom.empty() ? finding.is_stored_as(saved.finding.id)
+                                         : finding.id == saved.symptom;
         };
         std::vector<scenarios::Finding> findings = result.findings;
         // An exit through other functions has the same ID, but is another bug.
         std::erase_if(findings, [&saved](const scenarios::Finding& finding) {
-            return !saved.exit_path.empty() && !finding.exit_path.empty() &&
-                   finding.exit_path != saved.exit_path;
+            return !saved.finding.exit_path.empty() && !finding.exit_path.empty() &&
+                   finding.exit_path != saved.finding.exit_path;
         });
         if (std::any_of(findings.begin(), findings.end(), is_symptom)) return true;
-        return !findings.empty() && saved.is_about(findings.front());
+        return !findings.empty() && findings.front().is_stored_as(saved.finding.id);
     }
 
     // A server erases its vote, and later crashes. The folder of the vote has the crash as known,
@@ -183,25 +186,27 @@ class Replay {
 
     // Returns false if the run has ended too early to show that the failure is gone.
     bool gets_far_enough(const RunResult& result) const {
-        return result.verdict == Verdict::passed || result.figures.records >= failure_.saved.event;
+        return result.verdict == Verdict::passed ||
+               result.figures.records >= failure_.saved.finding.event;
     }
 
     // Returns true if the saved failure would no longer fail a run, because it is now marked as
     // known, tolerated, or only advice. Then other seeds would pass whether or not the bug is gone.
     bool is_excused(const RunResult& result) const {
         const auto is_saved = [this](const scenarios::Finding& finding) {
-            return finding.id == failure_.saved.id || finding.signature == failure_.saved.id;
+            return finding.id == failure_.saved.finding.id ||
+                   finding.signature == failure_.saved.finding.id;
         };
         for (const scenarios::ExcusedFinding& excused : result.excused)
             if (is_saved(excused.finding)) return true;
         // A correct Raft may get advice with the same ID elsewhere in a long run.
-        const sim::Seq event = failure_.saved.event;
+        const sim::Seq event = failure_.saved.finding.event;
         for (const scenarios::Finding& advice : result.advice)
             if (is_saved(advice) && (event == 0 || advice.event == event)) return true;
         // --known may cover the failure although this run doesn't have it. So try a made-up result
         // that has only this failure.
         RunResult saved;
-        saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.id, "")};
+        saved.findings = {scenarios::make_finding(Verdict::safety, failure_.saved.finding.id, "")};
         ignore_known(saved, options_.known);
         return !saved.known.empty();
     }
@@ -211,7 +216,7 @@ class Replay {
         if (saved.trace_file.empty()) return {};
         const Result<sim::Trace> recorded = load_trace(saved.trace_file);
         if (!recorded) return recorded.errors();
-        const sim::Seq event = saved.saved.event;
+        const sim::Seq event = saved.saved.finding.event;
         const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
         print_wrapped(matched_decisions_text(recorded.value(), last, executor_.record(scenario)));
         return {};
@@ -222,12 +227,12 @@ class Replay {
     // it gets no others, and neither does a trace or --original.
     void try_other_scenarios(Scenario& shown, RunResult& result) {
         bool has_evidence = gets_far_enough(result);
-        if (failure_.saved.is_of_step || options_.scenarios.size() == 1) {
+        if (failure_.saved.is_of_step() || options_.scenarios.size() == 1) {
             is_gone_ = has_evidence && raft_ == ReplayedRaft::of_failure;
             if (is_gone_) remark_ = "the failure is gone from this run\n";
             if (!has_evidence)
                 cannot_tell("the run ends too early to show whether the failure is gone");
-            else if (!is_gone_ && !failure_.saved.is_of_step)
+            else if (!is_gone_ && !failure_.saved.is_of_step())
                 cannot_tell("this Raft's timing may just hide the failure; leave out --original");
             return;
         }
@@ -275,8 +280,9 @@ class Replay {
             remark_ =
                 printable_lines("only the folder's Raft has the failure\n  " + evidence + "\n");
         else if (attribution == Attribution::old)
-            objection_ = scenarios::make_finding(failure_.saved.verdict, failure_.saved.id,
-                                                 "this Raft has the failure, too. " + evidence);
+            objection_ =
+                scenarios::make_finding(failure_.saved.finding.verdict, failure_.saved.finding.id,
+                                        "this Raft has the failure, too. " + evidence);
         else
             cannot_tell("can't tell whether this Raft has the failure. " + evidence);
     }
@@ -295,14 +301,14 @@ class Replay {
         single_run.scenarios = {scenario};
         RunFiles files(single_run);
         // Only the saved trace has the test's finding.
-        if (failure_.saved.of_property && has_saved_failure(result))
+        if (failure_.saved.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = read_file(failure_.trace_file))
                 files.keep({result.seed, 0}, std::move(trace.value()));
         RunResult printed = options_.verbose ? result : without_verbose_details(result);
         // A folder in format 1 names its failure by a signature, and scripts look for that in the
         // output. So print it even without --verbose.
-        if (has_failed && result.findings.front().signature == failure_.saved.id)
-            printed.findings.front().signature = failure_.saved.id;
+        if (has_failed && result.findings.front().signature == failure_.saved.finding.id)
+            printed.findings.front().signature = failure_.saved.finding.id;
         if (has_failed)
             files.print_failure(0, printed, command);
         else
@@ -310,13 +316,13 @@ class Replay {
         const bool is_another = has_failed && !has_saved_failure(result) &&
                                 result.findings.front().id != undecided_property;
         if (has_failed && is_gone_)
-            print_wrapped(printable_lines(
-                fmt::format("{} is gone; the next failure is {}\n",
-                            name_with_exit(failure_.saved.id, failure_.saved.exit_path),
-                            name_with_exit(result.findings[0].id, result.findings[0].exit_path))));
-        else if (is_another && !failure_.saved.id.empty())
-            print_out("the saved failure was another one: {}\n", failure_.saved.id);
-        if (has_failed && options_.verbose && !options_.explain && !failure_.saved.of_property)
+            print_wrapped(printable_lines(fmt::format(
+                "{} is gone; the next failure is {}\n",
+                name_with_exit(failure_.saved.finding.id, failure_.saved.finding.exit_path),
+                name_with_exit(result.findings[0].id, result.findings[0].exit_path))));
+        else if (is_another && !failure_.saved.finding.id.empty())
+            print_out("the saved failure was another one: {}\n", failure_.saved.finding.id);
+        if (has_failed && options_.verbose && !options_.explain && !failure_.saved.is_of_property())
             next_command_ = advice_to_explain;
         if (options_.explain && files.binary({result.seed, 0}).empty())
             return print_err("the first event ended the process: nothing to show\n");

@@ -45,7 +45,7 @@ Result<FailureFile> read_from_trace(const Bytes& bytes, const std::string& file,
     failure.scenario.setup.seed = seed;
     failure.saved.saved_by = trace.value().version;
     failure.saved.raft = trace.value().raft;
-    failure.saved.terms.add(trace.value().raft_flags);
+    failure.saved.raft_flags = trace.value().raft_flags;
     failure.saved.options.known = {known.begin(), known.end()};
     failure.saved.options.fail_on = raft::gravity_named(trace.value().fail_on);
     return failure;
@@ -120,7 +120,7 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
         read_failure(folder.file(failure_files::shrunk), setup, std::nullopt);
     if (!shrunk) return shrunk;
     shrunk.value().saved = found.saved;
-    shrunk.value().saved.event = 0;
+    shrunk.value().saved.finding.event = 0;
     shrunk.value().folder = found.folder;
     shrunk.value().trace_file = folder.file(failure_files::shrunk_trace);
     return shrunk;
@@ -128,11 +128,11 @@ Result<FailureFile> shrunk_form(const FailureFile& found, const Words& setup) {
 
 std::optional<Diagnostic> adopt_options(const Parsed& parsed, const FailureFile& file,
                                         SimulationOptions& options) {
-    options.terms.add(file.saved.terms.flags());
+    options.terms.add(file.saved.raft_flags);
     options.failure_saved_by = file.saved.saved_by;
     if (const auto errors = open_raft_for(file, parsed, options); !errors.empty())
         return errors.front();
-    const VerdictOptions& saved = file.saved.options;
+    const scenarios::SavedOptions& saved = file.saved.options;
     for (const std::string& id : saved.known)
         if (options.known.insert(id).second && file.saved.behind.contains(id))
             options.undeclared.insert(id);

@@ -28,7 +28,7 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
                         const SimulationOptions& options, std::uint64_t budgets) {
     const scenarios::RunResult result = result_in_new_process(original, options);
     // Compare by the symptom, the ID with which the failure began, if the folder has saved one.
-    Suspect suspect{.id = saved.symptom.empty() ? saved.id : saved.symptom,
+    Suspect suspect{.id = saved.symptom.empty() ? saved.finding.id : saved.symptom,
                     .events = result.figures.records};
     const scenarios::Finding* const found = match_in(result, suspect.id);
     if (found != nullptr) {
@@ -59,8 +59,7 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
 // Opens the Raft that had the failure, if it may run.
 Result<std::shared_ptr<Guest>> open_failed_raft(const FailureFile& failure, Guest::Terms terms) {
     const Result<Project> project = project_here();
-    if (!project || failure.saved.source.source.is_empty() ||
-        !names_raft_of(project.value(), failure))
+    if (!project || failure.saved.source.is_empty() || !names_raft_of(project.value(), failure))
         return open_saved_raft(failure, {}, terms);
     if (const std::optional<Diagnostic> error = build_project(project.value())) return *error;
     return open_raft_of(project.value(), terms);
@@ -72,7 +71,7 @@ bool is_other_raft(const FailureFile& failure, const Parsed& parsed,
                    const SimulationOptions& options) {
     const SavedVerdict& saved = failure.saved;
     if (options.guest == nullptr || saved.raft == options.raft()) return false;
-    const scenarios::RaftSource& source = saved.source.source;
+    const scenarios::RaftSource& source = saved.source;
     // A folder that a kit's unit test has written doesn't say where its Raft is, or names a copy of
     // the project's.
     if (!saved.raft.empty() && source.is_empty()) return false;

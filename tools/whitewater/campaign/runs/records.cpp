@@ -2,6 +2,7 @@
 #include "tools/whitewater/campaign/runs/records.hpp"
 
 #include <stdexcept>
+#include <utility>
 
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/report/saved/saved_lab_title.hpp"
@@ -18,6 +19,13 @@ template <class T>
 T value_or_throw(const Result<T>& result) {
     if (!result) throw std::invalid_argument(result.errors().front().message);
     return result.value();
+}
+
+VerdictOptions verdict_options_in(const Json& json) {
+    VerdictOptions options{scenarios::saved_options_in(json), {}, {}};
+    if (const auto error = options.add_settings(std::exchange(options.settings, {})))
+        throw std::invalid_argument(error->message);
+    return options;
 }
 
 Duration duration_in(const Json& json) {
@@ -69,14 +77,6 @@ std::vector<scenarios::Exemption> exemptions_in(const Json& json, const char* fi
     return exemptions;
 }
 
-// Returns the saved gravity of a finding. For an older record without one, returns the worst that
-// the finding's check can have.
-raft::Gravity gravity_in(const Json& json, std::string_view id) {
-    if (const auto saved = raft::gravity_named(json.value("gravity", ""))) return *saved;
-    const auto check = raft::check_named(id.substr(0, id.find_first_of(".:")));
-    return check ? check_row(*check).gravity : raft::Gravity::harm;
-}
-
 // Writes what the run has exercised, and its advice. Bit i of "checked" stands for row i of the
 // table of checks, so those rows must never move.
 void write_run_coverage(const scenarios::RunResult& result, Json& json) {
@@ -114,24 +114,6 @@ void write_finding(const scenarios::Finding& finding, Json& json) {
     if (finding.subcase != scenarios::Subcase::plain) json["subcase"] = name_of(finding.subcase);
 }
 
-scenarios::Verdict verdict_in(const Json& json) {
-    const auto verdict = scenarios::verdict_named(json.at("verdict").get<std::string>());
-    if (!verdict) throw std::invalid_argument("there is no such verdict");
-    return *verdict;
-}
-
-scenarios::Finding finding_in(const Json& json) {
-    scenarios::Finding finding;
-    finding.verdict = verdict_in(json);
-    json.at("signature").get_to(finding.signature);
-    json.at("sentence").get_to(finding.sentence);
-    finding.id = json.value("id", finding.signature);  // version 1 has no IDs
-    finding.gravity = gravity_in(json, finding.id);
-    finding.hint = json.value("hint", "");
-    finding.subcase = stored_subcase(finding, json.value("subcase", ""));
-    return finding;
-}
-
 Json json_of_failure(const scenarios::FailedRun& failed) {
     Json json{{"verdict", name_of(failed.finding.verdict)}};
     write_finding(failed.finding, json);
@@ -146,7 +128,7 @@ Json json_of_failure(const scenarios::FailedRun& failed) {
 // Reads one failure. An older record has no list "failures", so `json` may be the record itself,
 // without the field "signs".
 scenarios::FailedRun failure_in_record(const Json& json) {
-    scenarios::FailedRun failed{.finding = finding_in(json)};
+    scenarios::FailedRun failed{.finding = scenarios::finding_in(json)};
     failed.pattern.symptom = failed.finding.id;
     failed.behind = json.value("behind", std::set<std::string>());
     if (!json.contains("signs")) return failed;
@@ -217,7 +199,7 @@ Result<Plan> plan_in_file(const std::string& name) {
         plan.raft_source = json.value("raft_option", plan.raft.empty() ? "" : "--raft FILE");
         if (!plan.raft_source.empty()) plan.raft_option = " " + plan.raft_source;
         plan.ignores_project = json.value("ignores_project", false);
-        plan.terms = terms_in(json);
+        plan.terms.add(json.value("raft_flags", Words()));
         plan.declared = {.names = json.value("features", std::vector<std::string>()),
                          .is_whole = json.value("whole_server", false),
                          .files_option = json.value("files_option", "")};
@@ -284,8 +266,10 @@ Result<RunRecord> parse_record(std::string_view text, const Place& place) {
         record.is_of_search = true;  // has_failed() depends on this
         scenarios::RunResult& result = record.result;
         result.seed = record.run.seed;
-        result.verdict = verdict_in(json);
-        if (result.verdict != scenarios::Verdict::passed) result.findings = {finding_in(json)};
+        if (json.at("verdict") != name_of(scenarios::Verdict::passed)) {
+            result.findings = {scenarios::finding_in(json)};
+            result.verdict = result.findings.front().verdict;
+        }
         for (const Json& failure : json.value("failures", Json::array()))
             record.failures.push_back(failure_in_record(failure));
         // An older record has no list "failures", and describes its only failure in its own fields.

@@ -306,7 +306,7 @@ std::string FolderNames::fixed_folder(const FailedRun& failed) {
 std::string FolderNames::reserve(const FailedRun& failed, const std::string& stem) {
     const auto is_of_same_failure = [&](const FailureFolder& folder) {
         const Result<SavedVerdict> saved = read_verdict(folder);
-        return options_.is_resumed && saved && saved.value().id == failed.finding.id;
+        return options_.is_resumed && saved && saved.value().finding.id == failed.finding.id;
     };
     for (int number = 1; !stem.empty(); ++number) {
         const FailureFolder folder(number == 1 ? stem : fmt::format("{}-{}", stem, number));

@@ -210,7 +210,7 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
         words.account = account_of(result, trace, explanation, options_);
         words.stack = short_stack(result);
     }
-    print_wrapped(failure_lines_with(options_.scenarios[scenario], result, words, wording()));
+    print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
         print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));
     else if (options_.verbose)

@@ -7,7 +7,9 @@
 #include <set>
 #include <vector>
 
+#include "scenarios/triage/failure_classifier.hpp"
 #include "scenarios/triage/version.hpp"
+#include "tools/whitewater/campaign/options/simulation_options.hpp"
 #include "tools/whitewater/campaign/runs/runs.hpp"
 #include "tools/whitewater/support/progress.hpp"
 
@@ -97,5 +99,19 @@ class WorkerVariants final : public scenarios::Variants {
     std::optional<Trials> base_;
     std::set<std::pair<RunId, std::string>> announced_;  // the failures of upgrades, by run and ID
 };
+
+// Shrinks a failure outside a campaign, which would have classified it.
+
+struct FailureToShrink {
+    const scenarios::Scenario& scenario;
+    const SimulationOptions& options;
+    std::string folder{};  // may be empty
+};
+
+// Calls `shrink_with`. With two versions, it first finds out whether the failure needs the upgrade,
+// unless its folder says so already, and keeps the shrinker from losing that.
+std::optional<scenarios::Shrunk> shrink_alone(
+    const FailureToShrink& failure, ProgressLine& progress,
+    const scenarios::FailureClassifier::Shrink& shrink_with);
 
 }  // namespace whitewater::tools

@@ -486,12 +486,14 @@ Project project_for_raft(const RaftSource& raft) {
     return project;
 }
 
-Result<std::shared_ptr<Guest>> open_raft_of(const Project& project, Guest::Terms terms) {
-    const RaftSource raft = raft_of(project);
-    if (raft.file.empty())
-        return Guest::start(raft.command, terms, fs::proximate(project.path_of(".")));
+OpenedRaft open_raft_at(const RaftSource& raft, Guest::Terms terms, const std::string& directory) {
+    if (raft.file.empty()) return Guest::start(raft.command, terms, directory);
     if (!names_library(raft.file)) return Guest::open(raft.file, terms);
     return Guest::build(raft.file, {raft.version, raft.checkout}, terms);
+}
+
+OpenedRaft open_raft_of(const Project& project, Guest::Terms terms) {
+    return open_raft_at(raft_of(project), terms, fs::proximate(project.path_of(".")));
 }
 
 std::optional<Project> project_of(const RaftSource& raft) {

@@ -39,6 +39,9 @@ scenarios::Project project_for_raft(const scenarios::RaftSource& raft);
 // Returns the project of the working directory if it names this Raft, or else nullopt.
 std::optional<scenarios::Project> project_of(const scenarios::RaftSource& raft);
 
+// Opens the Raft, after building it if it is a library. A program starts in `directory`.
+Result<std::shared_ptr<Guest>> open_raft_at(const scenarios::RaftSource& raft, Guest::Terms terms,
+                                            const std::string& directory);
 // Opens the Raft that the project names, without running the project's `build`.
 Result<std::shared_ptr<Guest>> open_raft_of(const scenarios::Project& project, Guest::Terms terms);
 

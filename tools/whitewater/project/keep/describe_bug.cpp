@@ -12,7 +12,7 @@
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
-#include "tools/whitewater/campaign/trials/shrink_alone.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
@@ -178,8 +178,8 @@ std::string old_version_in_project(const FailureFolder& folder, const scenarios:
     namespace fs = std::filesystem;
     const Result<SavedVerdict> saved = read_verdict(folder);
     if (!saved) return {};
-    const std::string& name = saved.value().source.source.upgrade_from;
-    const Result<std::string> directory = directory_of(saved.value().source, folder.path());
+    const std::string& name = saved.value().source.upgrade_from;
+    const Result<std::string> directory = directory_of(saved.value(), folder.path());
     const fs::path path = fs::path(directory ? directory.value() : ".") / name;
     std::error_code ignored;
     if (name.empty() || !fs::exists(path, ignored)) return name;

@@ -207,7 +207,7 @@ class TestPlanner {
         std::vector<scenarios::KeptExample> examples;
         for (const scenarios::KeptFailure& kept : plan_.kept)
             for (const scenarios::KeptExample& example : kept.examples)
-                if (!example.upgrade_from.empty()) examples.push_back(example);
+                if (!example.source.upgrade_from.empty()) examples.push_back(example);
         return examples;
     }
 
@@ -262,7 +262,7 @@ class TestPlanner {
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
         // The change, its base, its build for coverage, and --upgrade-from need a place, too.
         constexpr std::size_t most_versions = programs::most_open_pipes - 4;
-        const std::string& name = example.upgrade_from;
+        const std::string& name = example.source.upgrade_from;
         if (!plan_.kept_upgrades.contains(name) && !why_missing_.contains(name)) {
             if (plan_.kept_upgrades.size() + why_missing_.size() == most_versions)
                 return {about(example.folder,
@@ -282,7 +282,7 @@ class TestPlanner {
         for (scenarios::KeptFailure& kept : plan_.kept) {
             scenarios::KeptFailure untried{.folder = kept.folder, .entry = kept.entry};
             std::erase_if(kept.examples, [&](const scenarios::KeptExample& example) {
-                const auto why = why_missing_.find(example.upgrade_from);
+                const auto why = why_missing_.find(example.source.upgrade_from);
                 if (why == why_missing_.end()) return false;
                 untried.examples.push_back(example);
                 plan_.why_untried.push_back(

@@ -44,8 +44,8 @@ Runs runs_of_search(const TestPlan& test) {
 SimulationOptions options_of_example(const TestPlan& test, const KeptExample& example) {
     SimulationOptions options = static_cast<const SimulationOptions&>(test.options);
     example.add_options_to(options);
-    if (!example.upgrade_from.empty()) {
-        options.guest = test.kept_upgrades.at(example.upgrade_from);
+    if (!example.source.upgrade_from.empty()) {
+        options.guest = test.kept_upgrades.at(example.source.upgrade_from);
         options.raft_option = " " + options.guest->option();
     }
     // Persistent workers keep the Raft, the `strict`, and the `fail_on` with which they started. An
