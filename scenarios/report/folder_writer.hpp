@@ -9,7 +9,7 @@
 #include "scenarios/harm/search.hpp"
 #include "scenarios/report/markdown/failure_report.hpp"
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/report/saved/verdict_file.hpp"
+#include "scenarios/report/verdict_file.hpp"
 
 namespace whitewater::scenarios {
 

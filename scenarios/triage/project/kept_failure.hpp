@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/report/saved/verdict_file.hpp"
+#include "scenarios/report/verdict_file.hpp"
 #include "scenarios/triage/causes/cause.hpp"
 #include "scenarios/triage/project/project.hpp"
 

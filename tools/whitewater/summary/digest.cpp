@@ -148,19 +148,18 @@ std::string id_or_files_of(const ListedFailure& failure) {
     return fmt::to_string(fmt::join(failure.scenario_files, ", "));
 }
 
-// Returns one line for all failures that the base has, too, since they need no attention. A single
-// one gets its ID and its runs. Several get only their common names, or the files of failed steps.
-std::string old_failures_line(const std::vector<ListedFailure>& failures) {
+// Returns one line for all failures with a status that needs no attention. A single one gets its ID
+// and its runs. Several get only their common names, or the files of failed steps.
+std::string line_of_all(ListedFailure::Status status, const std::vector<ListedFailure>& failures) {
     constexpr std::size_t room_for_files = 60;
-    std::vector<ListedFailure> old = worst_first(failures);
-    std::erase_if(old,
-                  [](const auto& entry) { return entry.status != ListedFailure::Status::old; });
-    if (old.size() == 1)
-        return fmt::format("{}: {}   in {}", title_of(old[0]), id_or_files_of(old[0]),
-                           counted(old[0].runs, "run"));
+    std::vector<ListedFailure> named = worst_first(failures);
+    std::erase_if(named, [status](const auto& entry) { return entry.status != status; });
+    if (named.size() == 1)
+        return fmt::format("{}: {}   in {}", title_of(named[0]), id_or_files_of(named[0]),
+                           counted(named[0].runs, "run"));
     std::vector<std::string> names;
     std::set<std::string> files;
-    for (const ListedFailure& failure : old) {
+    for (const ListedFailure& failure : named) {
         const std::string title = title_of(failure);
         files.insert(failure.scenario_files.begin(), failure.scenario_files.end());
         if (failure.scenario_files.empty() && std::count(names.begin(), names.end(), title) == 0)

@@ -87,7 +87,7 @@ struct ListedRemark {
     std::string command{};  // for advice: repeats the first run
 };
 
-// What became of one scenario, apart from its failures.
+// The outcome of one scenario, apart from its failures.
 struct ListedScenario {
     std::string name;
     std::string why_skipped{};     // why it hasn't passed, even if no failure names it
@@ -156,8 +156,8 @@ std::string title_of(const ListedFailure& failure);
 std::string later_harm_text(const ListedFailure& failure);
 // Returns the failure's `scenario_files`, or else its ID.
 std::string id_or_files_of(const ListedFailure& failure);
-// Returns the names of all old failures as one line, or an empty string if there are none.
-std::string old_failures_line(const std::vector<ListedFailure>& failures);
+// Returns the names of the failures with this status as one line; empty if there are none.
+std::string line_of_all(ListedFailure::Status status, const std::vector<ListedFailure>& failures);
 // Returns "FAILED  safety: " or "passed: ", and the totals.
 std::string verdict_line(const Digest& digest);
 

@@ -104,21 +104,26 @@ std::string join_within_limit(const std::vector<std::string>& parts, std::size_t
 }  // namespace
 
 // Returns the summary for a pull request. A failure that needs attention gets a section, a known,
-// gone, or fixed one a row of a table, and all old ones share a note. Each part has a limit, so
-// that the whole fits into a comment on GitHub. It leaves the details to --verbose and report.txt,
-// so that a pass takes only a few lines.
+// gone, or fixed one a row of a table, and all old ones share a note. A pass should take only a few
+// lines, so there the known ones share a note, too. Each part has a limit, so that the whole fits
+// into a comment on GitHub.
 std::string to_markdown(const Digest& digest) {
+    using enum ListedFailure::Status;
+    const bool has_passed = digest.verdict == scenarios::Verdict::passed;
+    const std::vector<ListedFailure> failures = once_for_each_run(digest.failures);
     std::vector<std::string> sections;
     std::vector<std::string> rows;
-    for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
+    for (const ListedFailure& failure : failures) {
         if (failure.needs_attention())
             sections.push_back(markdown_section(failure));
-        else if (failure.status != ListedFailure::Status::old)
+        else if (failure.status != old && (failure.status != known || !has_passed))
             rows.push_back(markdown_row(failure));
     }
     std::vector<std::string> notes;
-    if (const std::string old = old_failures_line(digest.failures); !old.empty())
-        notes.push_back(markdown_line("pre-existing (the base fails, too): " + old));
+    if (const std::string names = line_of_all(old, failures); !names.empty())
+        notes.push_back(markdown_line("pre-existing (the base fails, too): " + names));
+    if (const std::string names = line_of_all(known, failures); has_passed && !names.empty())
+        notes.push_back(markdown_line("known: " + names));
     for (const std::string& note : digest.notes) notes.push_back(markdown_line(note));
     for (const std::string& line : untried_lines(digest, Length::brief))
         notes.push_back(markdown_line(line));

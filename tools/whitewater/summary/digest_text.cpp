@@ -51,7 +51,7 @@ class DigestText {
         const std::vector<ListedFailure> failures = once_for_each_run(
             is_brief() ? with_known_ids_merged(digest.failures) : digest.failures);
         // The first old failure prints this line and empties it. add() then ignores the empty text.
-        std::string old_failures = old_failures_line(failures);
+        std::string old_failures = line_of_all(ListedFailure::Status::old, failures);
         const bool has_old = !old_failures.empty();
         for (const ListedFailure& failure : failures) {
             // Single lines follow each other without a gap, so they share the column of the label.

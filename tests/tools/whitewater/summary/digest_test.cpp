@@ -87,6 +87,22 @@ TEST(Digest, HasWhatTheBriefTextCutsInEveryOtherForm) {
     }
 }
 
+TEST(Digest, OnlyNamesItsKnownFailuresInTheMarkdownOfAPass) {
+    Digest digest = example();
+    digest.verdict = Verdict::passed;
+    digest.totals = "1 known";
+    digest.details = "exempt in 3 runs\n";
+    std::erase_if(digest.failures, [](const auto& failure) { return failure.status != known; });
+    EXPECT_EQ(to_markdown(digest), R"(## Whitewater passed: 1 known
+
+mine 1.0
+
+### Notes
+
+- known: lost write: durability.at_election   in 7 runs
+)");
+}
+
 TEST(Digest, FailsInJunitIfItWasInterruptedWithoutAFailure) {
     const Digest digest{.verdict = Verdict::interrupted, .by_scenario = {{"a"}}};
     EXPECT_NE(to_junit(digest).find(R"(tests="2" failures="1")"), std::string::npos);

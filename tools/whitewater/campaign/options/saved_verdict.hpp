@@ -9,7 +9,7 @@
 
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
-#include "scenarios/report/saved/verdict_file.hpp"
+#include "scenarios/report/verdict_file.hpp"
 #include "sim/base/result.hpp"
 #include "tools/whitewater/campaign/options/simulation_options.hpp"
 

@@ -1,5 +1,5 @@
 // Writes and reads verdict.json. Older folders lack some fields, and so do those of kept failures.
-#include "scenarios/report/saved/verdict_file.hpp"
+#include "scenarios/report/verdict_file.hpp"
 
 #include <filesystem>
 #include <sstream>
