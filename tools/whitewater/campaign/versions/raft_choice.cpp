@@ -259,10 +259,14 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     const scenarios::RaftSource& source = options.guest->source();
     if (is_by_project && !source.command.empty())
         options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
+    // `cargo test` names a copy of the project's Raft, which may not last. is_raft_of() lets any
+    // version pass for a missing one, but a seed needs the very version.
+    const bool is_copy = options.project != nullptr && is_raft_of(*options.project, source) &&
+                         raft_of(*options.project).version == source.version;
     if (is_by_project)
         options.raft_option = upgrade_words(source);
-    else if (options.project != nullptr && is_raft_of(*options.project, source))
-        options.raft_option = " --project" + upgrade_words(source);  // `cargo test` names a copy
+    else if (is_copy)
+        options.raft_option = " --project" + upgrade_words(source);
     else
         options.raft_option = " " + raft_words(source);
     for (const std::string& flag : options.terms.flags()) options.raft_option += " " + flag;
