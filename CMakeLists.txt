@@ -1,8 +1,7 @@
 # The layers of Whitewater, from the bottom up, then its command line and its tests.
 #
 # A project that includes this one, with FetchContent or add_subdirectory(), builds only the targets
-# that it uses, without our tests and warnings. It gets those whose libraries it has: the lower
-# layers need only fmt.
+# that it uses, without our tests and warnings. It needs Boost only for the program.
 cmake_minimum_required(VERSION 3.25)
 project(whitewater VERSION 0.7.0 LANGUAGES CXX)
 
@@ -59,13 +58,9 @@ target_link_libraries(whitewater_raft INTERFACE
   $<$<NOT:$<BOOL:$<TARGET_PROPERTY:HAS_WOVEN_COPY>>>:whitewater::algorithm>)
 whitewater_layer(language FOLDER scenarios/language LINKS whitewater::base)
 
-find_package(nlohmann_json ${required} QUIET)
-find_path(LIBDEFLATE_INCLUDE libdeflate.h ${required})
-find_library(LIBDEFLATE deflate ${required})
-if(NOT (TARGET nlohmann_json::nlohmann_json AND LIBDEFLATE_INCLUDE AND LIBDEFLATE))
-  message(STATUS "Leaving out whitewater::testing, which needs nlohmann_json and libdeflate")
-  return()
-endif()
+find_package(nlohmann_json REQUIRED)
+find_path(LIBDEFLATE_INCLUDE libdeflate.h REQUIRED)
+find_library(LIBDEFLATE deflate REQUIRED)
 whitewater_layer(trace FOLDER ${trace_files}
   LINKS whitewater::sim nlohmann_json::nlohmann_json
     $<BUILD_INTERFACE:${LIBDEFLATE}> $<INSTALL_INTERFACE:deflate>)
@@ -75,25 +70,13 @@ whitewater_layer(scenarios FOLDER scenarios/run scenarios/verdict
   LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
 set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
-set(project_parser scenarios/triage/project/project_parser.cpp)
 whitewater_layer(search
   FOLDER scenarios/adapters scenarios/advice scenarios/explain scenarios/export scenarios/harm
     scenarios/report scenarios/shrink scenarios/swarm scenarios/triage
-  WITHOUT ${project_parser} GENERATED ${openings}
-  LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
+  GENERATED ${openings} LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
 target_compile_definitions(whitewater_search PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
-# Only its headers are used. Without them, everything works except whitewater.toml.
-find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h ${required})
-if(TOMLPLUSPLUS_INCLUDE)
-  target_sources(whitewater_search PRIVATE ${project_parser})
-  whitewater_optimization_of(scenarios_failure options)
-  if(NOT options)
-    set(options -O1)
-  endif()
-  set_source_files_properties(${project_parser} PROPERTIES COMPILE_OPTIONS "${options}")
-  target_include_directories(whitewater_search SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
-  target_compile_definitions(whitewater_search PRIVATE WHITEWATER_HAS_TOML)
-endif()
+find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h REQUIRED)  # only its headers are used
+target_include_directories(whitewater_search SYSTEM PRIVATE ${TOMLPLUSPLUS_INCLUDE})
 whitewater_layer(testing FOLDER scenarios/testing LINKS whitewater::search)
 # A project that finds the package in a checkout builds only this target.
 set_target_properties(whitewater_testing PROPERTIES OPTIMIZE_DEPENDENCIES OFF)

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <utility>
 
-#include "kv/linearizability/explain/explain.hpp"
+#include "kv/linearizability/explain/sentence.hpp"
 #include "kv/linearizability/history/key_history.hpp"
 #include "kv/linearizability/search/decide.hpp"
 #include "sim/base/check.hpp"

@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "sim/base/bytes.hpp"
+
 namespace whitewater {
 
 namespace {
@@ -32,6 +34,23 @@ Tail tail_after(std::uint8_t lead) {
     return {};
 }
 
+// Returns the offset of the first byte that is not valid UTF-8, or the size of the text.
+std::size_t first_malformed(std::string_view text) {
+    constexpr std::uint64_t beyond_ascii = 0x8080'8080'8080'8080;
+    const ByteView bytes = as_bytes(text);
+    std::size_t offset = 0;
+    while (true) {
+        // Most text is ASCII, so test eight bytes at once.
+        while (offset + 8 <= bytes.size() && (load_le64(&bytes[offset]) & beyond_ascii) == 0)
+            offset += 8;
+        const std::size_t size = character_size(text.substr(offset));
+        if (size == 0) return offset;
+        offset += size;
+    }
+}
+
+constexpr std::string_view white_space = " \t\r\n";
+
 }  // namespace
 
 std::size_t character_size(std::string_view text) {
@@ -48,12 +67,34 @@ std::size_t character_size(std::string_view text) {
 }
 
 bool is_utf8(std::string_view bytes) {
-    while (!bytes.empty()) {
-        const std::size_t size = character_size(bytes);
-        if (size == 0) return false;
-        bytes.remove_prefix(size);
-    }
-    return true;
+    return first_malformed(bytes) == bytes.size();
+}
+
+Result<std::string_view> plain_text_in(std::string_view bytes, const std::string& file) {
+    const std::size_t offset = first_malformed(bytes.substr(0, bytes.find('\0')));
+    if (offset == bytes.size()) return without_byte_order_mark(bytes);
+    const std::string_view before = bytes.substr(0, offset);
+    const char* const advice =
+        offset < bytes.find('\n') ? "unpack it if it is compressed, or " : "";
+    return Diagnostic{{file, 1 + static_cast<int>(std::count(before.begin(), before.end(), '\n'))},
+                      fmt::format("this file is not UTF-8 text: byte {} is 0x{:02X}; {}save it as "
+                                  "UTF-8",
+                                  offset + 1, static_cast<unsigned char>(bytes[offset]), advice),
+                      ""};
+}
+
+std::string in_lower_case(std::string_view text) {
+    std::string lower(text);
+    for (char& c : lower) c = in_lower_case(c);
+    return lower;
+}
+
+std::string_view trimmed_left(std::string_view text) {
+    return text.substr(std::min(text.find_first_not_of(white_space), text.size()));
+}
+
+std::string_view trimmed(std::string_view text) {
+    return trimmed_left(text.substr(0, text.find_last_not_of(white_space) + 1));
 }
 
 std::uint32_t code_point(std::string_view character) {

@@ -1,20 +1,33 @@
-// Functions for text from outside: UTF-8, control characters, and lines.
+// Functions for text from outside: UTF-8, control characters, lines, and numbers.
 #pragma once
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
+
+#include "sim/base/result.hpp"
 
 namespace whitewater {
 
 // Returns whether `bytes` is well-formed UTF-8 (RFC 3629): no overlong forms, no surrogates, and
 // nothing above U+10FFFF.
 bool is_utf8(std::string_view bytes);
+
+constexpr std::string_view without_byte_order_mark(std::string_view text) {
+    constexpr std::string_view mark = "\xEF\xBB\xBF";
+    return text.substr(text.starts_with(mark) ? mark.size() : 0);
+}
+
+// Returns the contents of a file without a byte order mark. Returns an error with its place at the
+// first byte that is malformed UTF-8 or zero. UTF-16 and compressed files have such bytes, too.
+Result<std::string_view> plain_text_in(std::string_view bytes, const std::string& file);
 
 // Returns the size in bytes of the character that `text` starts with, or 0 if `text` is empty or
 // doesn't start with a well-formed character.
@@ -61,8 +74,31 @@ constexpr const char* name_in(const std::array<const char*, count>& names, declt
     return value <= last ? names[static_cast<std::size_t>(value)] : "?";
 }
 
-// Splits and searches the log output of another Raft. It avoids iostreams, which would add 30 KB to
-// the WebAssembly build.
+// The functions below split and search text. They avoid iostreams, which would add 30 KB to the
+// WebAssembly build.
+
+constexpr bool is_digit(char c) {
+    return c >= '0' && c <= '9';
+}
+
+// Only the letters of ASCII have a case here.
+constexpr char in_lower_case(char c) {
+    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+std::string in_lower_case(std::string_view text);
+
+// Returns the number that all of `digits` spells, or nullopt if there is none or it doesn't fit.
+template <class Number>
+std::optional<Number> whole_number(std::string_view digits, int base = 10) {
+    Number number = 0;
+    const char* const end = digits.data() + digits.size();
+    const auto read = std::from_chars(digits.data(), end, number, base);
+    return read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
+}
+
+// Returns the text without spaces, tabs, and line breaks at its start, or at both ends.
+std::string_view trimmed_left(std::string_view text);
+std::string_view trimmed(std::string_view text);
 
 // Removes the first line and its line break from the text, and returns the line.
 inline std::string_view take_line(std::string_view& text) {
@@ -86,10 +122,13 @@ inline std::string without_digits(std::string_view line) {
     return form;
 }
 
+constexpr bool contains(std::string_view text, std::string_view part) {
+    return text.find(part) != std::string_view::npos;
+}
+
 inline bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
-    return std::any_of(parts.begin(), parts.end(), [text](std::string_view part) {
-        return text.find(part) != std::string_view::npos;
-    });
+    return std::any_of(parts.begin(), parts.end(),
+                       [text](std::string_view part) { return contains(text, part); });
 }
 
 inline bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> parts) {

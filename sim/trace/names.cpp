@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "sim/base/text.hpp"
 
@@ -92,13 +91,11 @@ Names::Column Names::column(const std::string& name, const char* plain_key) cons
 std::optional<NodeId> address_named(std::string_view name) {
     if (name == "-") return nobody;
     if (name.size() < 2 || name.size() > 3 || name[1] == '0') return std::nullopt;
-    std::uint32_t ordinal = 0;
-    const char* const end = name.data() + name.size();
-    const auto [stopped, error] = std::from_chars(name.data() + 1, end, ordinal);
-    if (error != std::errc() || stopped != end) return std::nullopt;
+    const std::optional<std::uint32_t> ordinal = whole_number<std::uint32_t>(name.substr(1));
+    if (!ordinal) return std::nullopt;
     NodeId id;
-    if (name[0] == 'n') id = node(ordinal);
-    if (name[0] == 'c') id = client(ordinal);
+    if (name[0] == 'n') id = node(*ordinal);
+    if (name[0] == 'c') id = client(*ordinal);
     if (id == nobody || !is_address(id) || is_client(id) != (name[0] == 'c')) return std::nullopt;
     return id;
 }

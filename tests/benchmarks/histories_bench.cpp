@@ -7,6 +7,7 @@
 #include "sim/base/check.hpp"
 #include "tests/kv/linearizability/long_history.hpp"
 #include "tests/tools/importers/known_logs.hpp"
+#include "tools/importers/histories/formats.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {
@@ -153,7 +154,7 @@ void read_and_judged(benchmark::State& state, Format format) {
     const std::string text =
         written_as(format, long_history({.operations = 1'000'000, .keys = keys}));
     for ([[maybe_unused]] auto _ : state) {
-        const Log log = read_log_in_place(text, "h", format).value();
+        const Log log = read_logs({{text, "h"}}, format).value();
         const History history = store_history(log, *suggested_store_model(log)).value();
         CHECK(judge(history).judgement == Judgement::ok, "a wrong verdict");
     }

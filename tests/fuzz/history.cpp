@@ -8,12 +8,12 @@
 #include "tests/fuzz/fuzz.hpp"
 #include "tests/kv/linearizability/brute_force.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "tools/importers/histories/formats.hpp"
 #include "tools/importers/histories/store_history.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
-#include "tools/whitewater/check/histories/unknown_fields.hpp"
-#include "tools/whitewater/support/input.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::fuzz {
 namespace {
@@ -107,7 +107,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     linearizability::Renamings renamings;
     if (text.find("Op") != std::string_view::npos)
         renamings = {{"op", "Op"}, {"get", "0"}, {"put", "1"}, {"group", "shard"}};
-    const auto log = linearizability::read_renamed_logs(files, std::nullopt, renamings);
+    const auto log = linearizability::read_logs(files, std::nullopt, renamings);
     if (log)
         fuzz::judge(log.value());
     else

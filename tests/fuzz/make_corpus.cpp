@@ -22,6 +22,7 @@
 #include "sim/trace/files/chunk.hpp"
 #include "sim/trace/files/json.hpp"
 #include "tests/fuzz/storage_harness.hpp"
+#include "tests/sim/trace/encode_chunk.hpp"
 
 namespace whitewater::fuzz {
 namespace {

@@ -17,7 +17,7 @@ else()
   if(CCACHE_OF_THIS_PROJECT)
     list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_OF_THIS_PROJECT})
   endif()
-  foreach(package Boost GTest rapidcheck benchmark nlohmann_json)
+  foreach(package Boost GTest rapidcheck benchmark)
     set(CMAKE_DISABLE_FIND_PACKAGE_${package} ON)
   endforeach()
 

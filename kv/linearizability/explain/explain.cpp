@@ -1,5 +1,4 @@
 // Assembles a violation: the key, the sentence, the core, and the longest order found.
-#include "kv/linearizability/explain/explain.hpp"
 
 #include <algorithm>
 #include <map>

@@ -8,6 +8,7 @@
 
 #include "kv/linearizability/explain/reduction.hpp"
 #include "kv/linearizability/history/history.hpp"
+#include "kv/linearizability/history/verdict.hpp"
 
 namespace whitewater::linearizability {
 
@@ -71,5 +72,8 @@ std::string append_sentence(const History& history, const Reduced& reduced,
 // REQUIRES: the culprit shows the value that it saw.
 std::string came_back_too_often(const History& history, const Reduced& reduced,
                                 NamedWrites* origins = nullptr);
+
+// Explains the violation within the limits of `budget`.
+Violation explain(const History& history, const BadKey& bad, const SearchBudget& budget);
 
 }  // namespace whitewater::linearizability

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 namespace whitewater::linearizability {
@@ -52,12 +51,6 @@ const Datum* Datum::field(std::string_view key) const {
     return found;
 }
 
-std::string in_lower_case(std::string_view text) {
-    std::string lower(text);
-    for (char& c : lower) c = in_lower_case(c);
-    return lower;
-}
-
 bool is_same_value(const Datum& a, const Datum& b) {
     const bool is_written_alike =
         a.kind == b.kind && a.integer == b.integer && a.text == b.text &&
@@ -95,21 +88,21 @@ std::string to_text(const Datum& datum) {
 // A number has an optional sign, an integer without leading zeros, an optional fraction, and an
 // optional exponent.
 bool is_json_number(std::string_view text) {
-    const auto skip_any_of = [&](std::string_view characters) {
-        const bool is_there = !text.empty() && characters.find(text[0]) != std::string_view::npos;
+    const auto skip = [&](char expected) {
+        const bool is_there = !text.empty() && in_lower_case(text[0]) == expected;
         if (is_there) text.remove_prefix(1);
         return is_there;
     };
     const auto skip_digits = [&] {
-        const std::size_t count = std::min(text.find_first_not_of("0123456789"), text.size());
-        text.remove_prefix(count);
-        return count > 0;
+        const std::size_t size = text.size();
+        while (!text.empty() && is_digit(text[0])) text.remove_prefix(1);
+        return text.size() < size;
     };
-    skip_any_of("-");
-    if (!skip_any_of("0") && !skip_digits()) return false;
-    if (skip_any_of(".") && !skip_digits()) return false;
-    if (!skip_any_of("eE")) return text.empty();
-    skip_any_of("+-");
+    skip('-');
+    if (!skip('0') && !skip_digits()) return false;
+    if (skip('.') && !skip_digits()) return false;
+    if (!skip('e')) return text.empty();
+    if (!skip('+')) skip('-');
     return skip_digits() && text.empty();
 }
 
@@ -121,9 +114,8 @@ std::string plain_number(std::string_view word) {
     const std::size_t e = std::min(number.find_first_of("eE"), number.size());
     std::string_view power = e < number.size() ? number.substr(e + 1) : "0";
     if (power.starts_with('+')) power.remove_prefix(1);
-    std::int16_t exponent = 0;
-    if (std::from_chars(power.data(), power.data() + power.size(), exponent).ec != std::errc())
-        return std::string(word);
+    const std::optional<std::int16_t> exponent = whole_number<std::int16_t>(power);
+    if (!exponent) return std::string(word);
     std::string digits(number.substr(sign.size(), e - sign.size()));
     const std::size_t dot = std::min(digits.find('.'), digits.size());
     digits.erase(dot, 1);
@@ -132,7 +124,7 @@ std::string plain_number(std::string_view word) {
     digits = digits.substr(zeros, digits.find_last_not_of('0') + 1 - zeros);
     // The number is 0.DIGITS times 10 to the power of `point`.
     const std::int64_t point =
-        static_cast<std::int64_t>(dot) - static_cast<std::int64_t>(zeros) + exponent;
+        static_cast<std::int64_t>(dot) - static_cast<std::int64_t>(zeros) + *exponent;
     constexpr std::int64_t max_zeros = 40;
     if (point > max_zeros || point < -max_zeros)
         return sign + "0." + digits + 'e' + std::to_string(point);

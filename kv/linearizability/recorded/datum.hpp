@@ -2,19 +2,16 @@
 #pragma once
 
 #include <algorithm>
-#include <array>
 #include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/base/text.hpp"
+
 namespace whitewater::linearizability {
 
-// Letter case never matters for a keyword. Only the letters of ASCII have one here.
-inline char in_lower_case(char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-std::string in_lower_case(std::string_view text);
+// Letter case never matters for a keyword.
 inline bool is_same_word(std::string_view a, std::string_view b) {
     return std::equal(a.begin(), a.end(), b.begin(), b.end(),
                       [](char x, char y) { return in_lower_case(x) == in_lower_case(y); });
@@ -107,8 +104,8 @@ class DataStore {
     }
     // Returns the text in lower case.
     std::string_view keyword(std::string_view text) {
-        const std::string lower = in_lower_case(text);
-        return lower == text ? text : keep(lower);
+        const auto is_upper = [](char c) { return c != in_lower_case(c); };
+        return std::any_of(text.begin(), text.end(), is_upper) ? keep(in_lower_case(text)) : text;
     }
     Datum::Items keep(const Datum::Items& items) {
         return items.empty() ? items
@@ -125,21 +122,8 @@ class DataStore {
 inline bool is_space(char c) {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == '\v';
 }
-inline bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-inline bool is_control(char c) {
-    return c >= 0 && c < ' ';
-}
-// Returns true if a string may contain the character as it is.
-inline bool is_plain_in_string(char c) {
-    static constexpr std::array<bool, 256> is_plain = [] {
-        std::array<bool, 256> all{};
-        for (std::size_t each = ' '; each < all.size(); ++each)
-            all[each] = each != '"' && each != '\\';
-        return all;
-    }();
-    return is_plain[static_cast<unsigned char>(c)];
+constexpr bool is_control(char c) {
+    return static_cast<unsigned char>(c) < ' ';
 }
 // Returns true for words that were meant as numbers: 12, -3, 1.0, and even 1x.
 inline bool looks_like_a_number(std::string_view word) {

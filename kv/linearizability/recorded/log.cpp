@@ -41,6 +41,11 @@ Place Log::place_of(int line) const {
     return {(after - 1)->file, line - (after - 1)->lines_before, 0, 1};
 }
 
+std::string Log::line_text(int line) const {
+    const Place place = place_of(line);
+    return fmt::format("line {}{}", place.line, parts.empty() ? "" : " of " + place.file);
+}
+
 Diagnostic Log::located(Diagnostic error) const {
     if (parts.empty() || error.place.file != file) return error;
     const Place place = place_of(error.place.line);

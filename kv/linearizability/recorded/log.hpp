@@ -175,6 +175,8 @@ struct UnknownField {
 struct Log {
     // Returns the file with this line of the log, and the line's number there.
     Place place_of(int line) const;
+    // Returns "line 7", and names the file if there are several.
+    std::string line_text(int line) const;
     std::string_view format_name() const { return style.empty() ? name_of(format) : style; }
     // Moves an error about a line of the log to that place.
     Diagnostic located(Diagnostic error) const;
@@ -197,10 +199,8 @@ struct Log {
     EventOrder order = EventOrder::lines;
     bool has_times = false;  // true if every event has a time
 
-    // Own what the operations refer to: copies of texts and lists, and the file's text if it was
-    // copied.
+    // Owns what the operations refer to, apart from the text of the files.
     std::shared_ptr<DataStore> store = std::make_shared<DataStore>();
-    std::shared_ptr<const std::string> text;
 
     std::vector<LogPart> parts{};  // empty if there is only one file, and in a report of etcd
     Omissions omissions{};
@@ -220,42 +220,11 @@ struct Log {
     std::shared_ptr<const Log> with_spaces{};
 };
 
-// Returns `text` without a leading byte order mark.
-std::string_view without_byte_order_mark(std::string_view text);
-
-// Detects the format from how the text begins. Returns nullopt if it looks like none of the
-// formats.
-std::optional<Format> detect_format(std::string_view text);
-
-// Reads a whole file in the given format or, if there is none, in the detected one. An error names
-// the file and the line. Besides malformed text, it reports an end without a call, and a process
-// that calls again while it still waits for an answer. A last event that was cut off is left out.
-//
-// If the lines are not in the order of their times, the events are sorted by time. Events with the
-// same time then count as simultaneous: operations that meet there overlap.
-Result<Log> read_log(std::string_view text, const std::string& file,
-                     std::optional<Format> format = std::nullopt);
-
-// Does the same without copying the text, which must outlive the log.
-Result<Log> read_log_in_place(std::string_view text, const std::string& file,
-                              std::optional<Format> format = std::nullopt);
-
 // The text of a file.
 struct NamedText {
     std::string_view text;
     std::string file;
 };
-
-// Reads several files of one format as one history, without copying their texts. Their events are
-// sorted by time or, if they have none, follow each other. A process or an ID is the same in all
-// files, unless the events make sense only if each file has its own.
-//
-// REQUIRES: `files` is not empty.
-Result<Log> read_logs_together(std::vector<NamedText> files,
-                               std::optional<Format> format = std::nullopt);
-
-// Reads the files of one report of etcd's robustness tests. Each has the operations of one client.
-Result<Log> read_etcd_report(const std::vector<NamedText>& files);
 
 // Returns "a.edn" or "a.edn and 2 other files".
 std::string name_of_files(const std::vector<NamedText>& files);

@@ -13,10 +13,6 @@ namespace {
 bool is_space(char c) {
     return c == ' ' || c == '\t';
 }
-bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-
 // Longer symbols come first, so that "<->" is not read as "<" and "->".
 // No scenario may contain the last three. They are symbols so that messages can name them.
 constexpr std::array<std::string_view, 12> symbols = {

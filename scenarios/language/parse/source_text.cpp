@@ -22,54 +22,14 @@ std::size_t size_of(std::string_view text) {
     }));
 }
 
-Diagnostic file_error(const std::string& file, int line, std::string message) {
-    return {{file, line}, std::move(message), ""};
-}
-
-int line_of(std::string_view text, std::size_t offset) {
-    const auto newlines = std::count(text.begin(), text.begin() + static_cast<long>(offset), '\n');
-    return 1 + static_cast<int>(newlines);
-}
-
-// Returns the offset of the first byte that is not valid UTF-8, or the size of the text.
-std::size_t first_malformed(std::string_view text) {
-    std::size_t at = 0;
-    while (at < text.size()) {
-        const std::size_t length = character_size(text.substr(at));
-        if (length == 0) break;
-        at += length;
-    }
-    return at;
-}
-
-// Returns "UTF-16" or "UTF-32" if the text begins with their byte order mark, or with two ASCII
-// characters in them. Otherwise returns "".
-std::string_view wide_encoding_of(std::string_view text) {
-    std::string start;  // '0' for a zero, 'a' for ASCII text, 'm' for a byte of a mark
-    for (const char c : text.substr(0, 4)) {
-        const bool is_text = (c >= ' ' && c <= '~') || c == '\t' || c == '\r' || c == '\n';
-        start += c == '\0' ? '0' : is_text ? 'a' : c == '\xFE' || c == '\xFF' ? 'm' : '?';
-    }
-    if (start == "mm00" || start == "00mm" || start == "a000" || start == "000a") return "UTF-32";
-    const bool has_mark = text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF");
-    return has_mark || start == "a0a0" || start == "0a0a" ? "UTF-16" : "";
-}
-
-// Returns why the bytes can't be a scenario at all, or nullopt.
-std::optional<Diagnostic> wrong_kind_or_size(std::string_view text, const std::string& file) {
-    if (const std::string_view encoding = wide_encoding_of(text); !encoding.empty())
-        return file_error(file, 0, fmt::format("this file is {}; save it as UTF-8", encoding));
-    if (text.starts_with("\x1F\x8B"))
-        return file_error(file, 0, "this file is compressed with gzip; unpack it first");
-    if (const auto nul = text.find('\0'); nul != std::string_view::npos)
-        return file_error(file, line_of(text, nul), "this is a binary file, not a scenario");
+// Returns an error if the text exceeds a limit of scenarios.
+std::optional<Diagnostic> size_error(std::string_view text, const std::string& file) {
     if (text.size() > max_scenario_bytes)
-        return file_error(file, 0, "this file is larger than 16 MiB, the limit for a scenario");
+        return about(file, "this file is larger than 16 MiB, the limit for a scenario");
     if (const std::size_t size = size_of(text); size > max_size)
-        return file_error(file, 0,
-                          fmt::format("this file has {} bytes without its white space, but a "
-                                      "scenario can have at most {}",
-                                      size, max_size));
+        return about(file, fmt::format("this file has {} bytes without its white space, but a "
+                                       "scenario can have at most {}",
+                                       size, max_size));
     return std::nullopt;
 }
 
@@ -80,22 +40,18 @@ int columns_of(std::string_view text) {
 }
 
 Result<std::vector<std::string>> split_lines(std::string_view text, const std::string& file) {
-    if (const auto error = wrong_kind_or_size(text, file)) return *error;
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) {
-        return file_error(file, 0, "this file is empty; a scenario needs at least one step");
-    }
-    if (const auto bad = first_malformed(text); bad != text.size()) {
-        return file_error(
-            file, line_of(text, bad),
-            fmt::format("this file is not UTF-8 text: byte {} is 0x{:02X}; save it as UTF-8",
-                        bad + 1, static_cast<unsigned char>(text[bad])));
-    }
+    // Of a file beyond the limit, the caller may have read only a part of the last character.
+    const Result<std::string_view> plain =
+        plain_text_in(utf8_prefix(text, max_scenario_bytes), file);
+    if (!plain) return plain.errors();
+    if (const auto error = size_error(text, file)) return *error;
+    text = plain.value();
+    if (trimmed(text).empty())
+        return about(file, "this file is empty; a scenario needs at least one step");
     std::vector<std::string> lines;
     while (!text.empty()) {
         if (lines.size() == max_lines)
-            return file_error(file, 0,
-                              fmt::format("a scenario can have at most {} lines", max_lines));
+            return about(file, fmt::format("a scenario can have at most {} lines", max_lines));
         const std::size_t size = std::min(text.find_first_of("\r\n"), text.size());
         lines.emplace_back(text.substr(0, size));
         text.remove_prefix(size);

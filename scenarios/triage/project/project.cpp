@@ -44,22 +44,9 @@ Result<std::string> read_small_file(const std::string& file) {
     return Diagnostic{{file}, fmt::format("cannot read: {}", std::strerror(errno)), ""};
 }
 
-Result<std::string_view> plain_text_in(std::string_view content, const std::string& file) {
-    if (content.find('\0') != std::string_view::npos)
-        return Diagnostic{{file, 1}, "this file is UTF-16 or binary; save it as UTF-8", ""};
-    if (content.starts_with("\xEF\xBB\xBF")) content.remove_prefix(3);
-    return content;
-}
-
 Result<Project> read_project(const std::string& file) {
     const Result<std::string> text = read_small_file(file);
     return text ? parse_project(text.value(), file) : text.errors();
 }
-
-#ifndef WHITEWATER_HAS_TOML
-Result<Project> parse_project(std::string_view /*text*/, const std::string& file) {
-    return Diagnostic{{file}, "to read this file, install toml++, and build Whitewater again", ""};
-}
-#endif
 
 }  // namespace whitewater::scenarios

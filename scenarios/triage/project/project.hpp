@@ -71,7 +71,5 @@ Result<Project> parse_project(std::string_view text, const std::string& file);
 
 // Returns the content of one of a project's small files, or why it can't be read.
 Result<std::string> read_small_file(const std::string& file);
-// Returns such a file's text without a byte order mark, or an error if it is UTF-16 or binary.
-Result<std::string_view> plain_text_in(std::string_view content, const std::string& file);
 
 }  // namespace whitewater::scenarios

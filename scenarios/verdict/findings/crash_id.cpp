@@ -17,20 +17,12 @@ namespace {
 constexpr std::size_t longest_reason = 60;
 constexpr std::size_t longest_place = 40;
 
-bool is_digit(char c) {
-    return c >= '0' && c <= '9';
-}
-
 bool is_ascii(char c) {
     return static_cast<unsigned char>(c) < 0x80;
 }
 
-char lower(char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 bool is_in_word(char c) {
-    return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || !is_ascii(c);
+    return is_digit(c) || (in_lower_case(c) >= 'a' && in_lower_case(c) <= 'z') || !is_ascii(c);
 }
 
 bool is_one_of(std::string_view words, const std::string& word) {
@@ -100,7 +92,7 @@ std::vector<std::string> stable_words(std::string_view reason) {
         follows_number = is_number(word);
         if (follows_number || is_unit || is_one_of(dates, word)) continue;
         std::erase_if(word, is_digit);
-        std::transform(word.begin(), word.end(), word.begin(), lower);
+        word = in_lower_case(word);
         // "n" is what remains of "n3".
         if (word != "n" && (words.empty() || words.back() != word)) words.push_back(word);
     }
@@ -115,7 +107,7 @@ std::string joined_words(const std::vector<std::string>& words, std::size_t long
         if (!text.empty() && text.size() + word.size() >= longest) break;
         text += (text.empty() ? "" : "_") + word.substr(0, longest);
     }
-    std::transform(text.begin(), text.end(), text.begin(), lower);
+    text = in_lower_case(text);
     return text;
 }
 
@@ -186,7 +178,7 @@ bool is_helper(std::string_view frame) {
         "fail invariant must require unreachable unwrap verify rustbeginunwind ";
     std::string name = bare_name(frame);
     std::erase(name, '_');
-    std::transform(name.begin(), name.end(), name.begin(), lower);
+    name = in_lower_case(name);
     return is_one_of(names, name) || has_any(name, {"assert", "panic", "fatal"}) ||
            has_any(frame, {"assert.", "Assert", "Preconditions.", "Requires.", "Validate.", "/zap",
                            "/logrus.", "/zerolog."}) ||
@@ -202,8 +194,8 @@ CrashPlace first_own_function(const std::vector<std::string>& frames) {
     std::erase(outer, "lambda");
     // The part before the name is a class if it is capitalized, unlike the package "main". A Go
     // receiver may be in lowercase, but has the form "(*raftLog)".
-    const bool is_class =
-        !outer.empty() && (outer.back()[0] != lower(outer.back()[0]) || has_any(*own, {"(*"}));
+    const bool is_class = !outer.empty() && (outer.back()[0] != in_lower_case(outer.back()[0]) ||
+                                             has_any(*own, {"(*"}));
     return {name, "", is_class ? outer.back() : ""};
 }
 

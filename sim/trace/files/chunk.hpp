@@ -182,17 +182,6 @@ class FieldState {
 // Returns the state before the first event, which is the `before` of the first fact of each field.
 FieldState initial_state(const Trace& trace);
 
-struct ChunkStart {
-    ChunkRange range;
-    std::size_t fact = 0;  // position of the chunk's first fact in the trace
-    std::size_t text = 0;  // position of the chunk's first text
-};
-
-// Returns the columns of a chunk, each after its size. Advances `state` from the start of the chunk
-// to its end. REQUIRES: the trace violates no invariant, except that its first events may be
-// missing.
-Bytes encode_chunk(const Trace& trace, const ChunkStart& start, FieldState& state);
-
 // Appends the events, facts, and texts of a chunk to `trace`, and advances `state`. The first chunk
 // sets the state, and each later chunk must start with it. Returns an error, or an empty string.
 // After an error, `trace` holds a part of the chunk. Memory is proportional to `columns`.

@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/base/check.hpp"
+#include "sim/base/text.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/invariants.hpp"
 #include "sim/trace/files/json_text.hpp"
@@ -23,22 +24,11 @@ namespace {
 
 constexpr std::size_t piece_size = std::size_t{64} * 1024;
 
-// Returns the first fact or text that belongs to event `seq` or a later one.
-template <class Row>
-auto first_from(const std::vector<Row>& rows, Seq seq) {
-    return std::partition_point(rows.begin(), rows.end(),
-                                [&](const Row& row) { return row.seq < seq; });
-}
-
-// Appends the lines of a trace in their order, from event `first` on.
+// Appends the lines of a trace in their order.
 class LineWriter {
   public:
-    LineWriter(const Trace& trace, Seq first, std::string& out)
-        : trace_(trace),
-          names_(trace.schema),
-          out_(out),
-          fact_(first_from(trace.facts, first)),
-          text_(first_from(trace.texts, first)) {}
+    LineWriter(const Trace& trace, std::string& out)
+        : trace_(trace), names_(trace.schema), out_(out) {}
 
     // Appends a line with the facts of event 0, the beginning of the run, if there are any.
     void beginning() {
@@ -169,8 +159,9 @@ class LineWriter {
     const Trace& trace_;
     Names names_;
     std::string& out_;
-    std::vector<Fact>::const_iterator fact_;           // the next one
-    std::vector<Trace::TextOf>::const_iterator text_;  // the next one
+    // The next fact and the next text.
+    std::vector<Fact>::const_iterator fact_ = trace_.facts.begin();
+    std::vector<Trace::TextOf>::const_iterator text_ = trace_.texts.begin();
 };
 
 }  // namespace
@@ -180,7 +171,7 @@ void write_jsonl(const Trace& trace, const TextOut& out) {
     CHECK(!broken, "{}", *broken);
     std::string piece = header_json(trace);
     piece += '\n';
-    LineWriter lines(trace, 0, piece);
+    LineWriter lines(trace, piece);
     lines.beginning();
     for (const Record& record : trace.records) {
         lines.event(record);
@@ -197,13 +188,6 @@ std::string to_jsonl(const Trace& trace) {
     std::string text;
     write_jsonl(trace, [&](std::string_view piece) { text += piece; });
     return text;
-}
-
-std::string event_json(const Trace& trace, Seq seq) {
-    CHECK(seq >= 1 && seq <= trace.records.size(), "there is no event {}", seq);
-    std::string line;
-    LineWriter(trace, seq, line).event(trace.records[seq - 1]);
-    return line;
 }
 
 // Reads a trace from JSON Lines.
@@ -381,48 +365,28 @@ class LineReader {
     DetailList details_;  // of the current line
 };
 
-// Splits a text into lines, and skips blank ones.
-class Lines {
-  public:
-    explicit Lines(std::string_view text) : rest_(text) {
-        if (rest_.starts_with("\xEF\xBB\xBF")) rest_.remove_prefix(3);
-    }
-
-    bool at_end() const { return rest_.find_first_not_of(blanks) == std::string_view::npos; }
-    int number() const { return number_; }  // of the line last returned, from 1
-    bool was_last_without_newline() const { return is_unfinished_; }
-    // REQUIRES: !at_end().
-    std::string_view next() {
-        const std::string_view blank = rest_.substr(0, rest_.find_first_not_of(blanks));
-        number_ += 1 + static_cast<int>(std::count(blank.begin(), blank.end(), '\n'));
-        rest_.remove_prefix(blank.size());
-        const std::size_t end = rest_.find('\n');
-        is_unfinished_ = end == std::string_view::npos;
-        const std::string_view line = rest_.substr(0, end);
-        rest_ = is_unfinished_ ? std::string_view() : rest_.substr(end + 1);
-        return line;
-    }
-
-  private:
-    static constexpr std::string_view blanks = " \t\r\n";
-
-    std::string_view rest_;
-    int number_ = 0;
-    bool is_unfinished_ = false;
-};
-
 }  // namespace
 
 Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
-    Lines lines(text);
-    const auto error = [&](std::string message) {
-        return Diagnostic{Place{file, lines.number(), 0, 1}, std::move(message), {}};
+    std::string_view rest = without_byte_order_mark(text);
+    int line_number = 0;
+    // Skips blank lines, and returns an empty line at the end of the text.
+    const auto next_line = [&] {
+        const std::string_view blank = rest.substr(0, rest.size() - trimmed_left(rest).size());
+        rest.remove_prefix(blank.size());
+        if (!rest.empty())
+            line_number += 1 + static_cast<int>(std::count(blank.begin(), blank.end(), '\n'));
+        return take_line(rest);
     };
-    if (lines.at_end()) return error("the file is empty");
-    const std::string_view first = lines.next();
+    const auto is_cut_off = [&] { return rest.empty() && !text.ends_with('\n'); };
+    const auto error = [&](std::string message) {
+        return Diagnostic{Place{file, line_number, 0, 1}, std::move(message), {}};
+    };
+    const std::string_view first = next_line();
+    if (first.empty()) return error("the file is empty");
     Result<TraceHeader> header = read_header(first, Place{file, 1, 0, 1});
     if (!header) {
-        if (lines.was_last_without_newline() && first.size() <= longest_trace_line &&
+        if (is_cut_off() && first.size() <= longest_trace_line &&
             first.starts_with("{\"format\":\"whitewater-trace\""))
             return error("the trace is cut off in the middle of its header");
         return header.errors();
@@ -432,14 +396,12 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
     trace.records.reserve(
         std::min<std::size_t>(header.value().events, text.size() / shortest_line));
     LineReader reader(trace);
-    while (!lines.at_end()) {
-        const std::string_view line = lines.next();
+    for (std::string_view line = next_line(); !line.empty(); line = next_line()) {
         if (line.size() > longest_trace_line) return error(beyond_trace_limit("64 MiB in a line"));
         const Json json = Json::parse(line, nullptr, false);
         if (json.is_discarded())
-            return error(lines.was_last_without_newline()
-                             ? "the trace is cut off in the middle of this line"
-                             : "this line is not JSON");
+            return error(is_cut_off() ? "the trace is cut off in the middle of this line"
+                                      : "this line is not JSON");
         if (Problem problem = reader.read(json); !problem.empty()) return error(problem);
     }
     const TraceHeader& claims = header.value();

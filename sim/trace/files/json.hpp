@@ -19,10 +19,6 @@ using TextOut = std::function<void(std::string_view)>;
 void write_jsonl(const Trace& trace, const TextOut& out);
 std::string to_jsonl(const Trace& trace);
 
-// Returns the line of one event, with its facts and text but without the newline.
-// REQUIRES: 1 <= seq <= trace.records.size().
-std::string event_json(const Trace& trace, Seq seq);
-
 // Reads a trace; from_jsonl(to_jsonl(trace)) equals `trace` in every field. A byte order mark,
 // CRLF, and blank lines don't matter. Errors name the line, for example of an unknown name or where
 // the file is cut off. Memory stays within a small multiple of the text. `file` is its name.

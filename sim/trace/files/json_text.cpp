@@ -33,16 +33,6 @@ void append_escaped(std::string& out, char c) {
         append_two_digits(out += "u00", static_cast<unsigned char>(c));
 }
 
-// Reads a hexadecimal number. Returns nullopt if `digits` has anything else.
-std::optional<std::uint64_t> hex_number(std::string_view digits) {
-    if (digits.empty() || digits.size() > 16) return std::nullopt;
-    std::uint64_t value = 0;
-    const char* const end = digits.data() + digits.size();
-    const auto [stopped, error] = std::from_chars(digits.data(), end, value, 16);
-    if (error != std::errc() || stopped != end) return std::nullopt;
-    return value;
-}
-
 }  // namespace
 
 void append_number(std::string& out, std::uint64_t value) {
@@ -88,7 +78,7 @@ std::optional<std::uint64_t> number_in(const nlohmann::json& json) {
     if (!json.is_string()) return std::nullopt;
     const auto& text = json.get_ref<const std::string&>();
     if (!text.starts_with("0x")) return std::nullopt;
-    return hex_number(std::string_view(text).substr(2));
+    return whole_number<std::uint64_t>(std::string_view(text).substr(2), 16);
 }
 
 std::optional<std::string> string_in(const nlohmann::json& json) {
@@ -100,7 +90,7 @@ std::optional<std::string> string_in(const nlohmann::json& json) {
     if (digits.size() % 2 != 0) return std::nullopt;
     std::string text;
     for (std::size_t i = 0; i < digits.size(); i += 2) {
-        const auto byte = hex_number(std::string_view(digits).substr(i, 2));
+        const auto byte = whole_number<std::uint8_t>(std::string_view(digits).substr(i, 2), 16);
         if (!byte) return std::nullopt;
         text += static_cast<char>(*byte);
     }

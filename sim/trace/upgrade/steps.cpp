@@ -1,10 +1,10 @@
 // Reads the texts of old steps, requests, and faults, and adds their names to the schema.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <string>
 
+#include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/script.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
@@ -121,16 +121,8 @@ constexpr auto styles =
     std::to_array<std::string_view>({"losing", "keeping", "prefix", "any", "tearing"});
 constexpr auto actions = std::to_array<std::string_view>({"write", "sync", "send"});
 
-std::optional<std::uint64_t> decimal_in(std::string_view digits) {
-    std::uint64_t number = 0;
-    const char* const end = digits.data() + digits.size();
-    const auto [stopped, error] = std::from_chars(digits.data(), end, number);
-    if (error != std::errc() || stopped != end) return std::nullopt;
-    return number;
-}
-
 std::optional<std::uint64_t> message_kind(std::string_view word, const Schema& schema) {
-    if (word.starts_with("kind-")) return decimal_in(word.substr(5));
+    if (word.starts_with("kind-")) return whole_number<std::uint64_t>(word.substr(5));
     for (const Schema::LabelList& list : schema.labels)
         if (list.name == "message") return position_in(list.words, word);
     return std::nullopt;
@@ -224,7 +216,7 @@ std::vector<std::string_view> split_at_spaces(std::string_view text) {
 // Reads "#2" as 2, "1.5ms" as 1,500 microseconds, and "20%" as 200,000 ppm. It moves the decimal
 // point in the text, which avoids floating point. A negative amount wraps around.
 std::optional<std::uint64_t> amount_in(std::string_view word) {
-    if (word.starts_with('#')) return decimal_in(word.substr(1));
+    if (word.starts_with('#')) return whole_number<std::uint64_t>(word.substr(1));
     const bool is_negative = word.starts_with('-');
     if (is_negative || word.starts_with('+')) word.remove_prefix(1);
     const std::size_t unit_at = std::min(word.find_first_not_of("0123456789."), word.size());
@@ -236,7 +228,7 @@ std::optional<std::uint64_t> amount_in(std::string_view word) {
     const std::size_t point = std::min(word.find('.'), unit_at);
     std::string decimals(word.substr(0, unit_at).substr(std::min(point + 1, unit_at)));
     decimals.resize(static_cast<std::size_t>(*zeros), '0');
-    const auto amount = decimal_in(std::string(word.substr(0, point)) + decimals);
+    const auto amount = whole_number<std::uint64_t>(std::string(word.substr(0, point)) + decimals);
     return amount && is_negative ? 0 - *amount : amount;
 }
 

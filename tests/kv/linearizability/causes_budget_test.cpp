@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "kv/linearizability/models/causes.hpp"
+#include "tests/tools/importers/read_log.hpp"
 
 namespace whitewater::linearizability::causes_budget_test {
 namespace {

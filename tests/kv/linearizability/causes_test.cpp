@@ -5,6 +5,7 @@
 
 #include "kv/linearizability/models/models.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tests/tools/importers/read_log.hpp"
 
 namespace whitewater::linearizability::causes_test {
 namespace {

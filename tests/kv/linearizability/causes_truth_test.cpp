@@ -10,6 +10,7 @@
 #include "sim/base/prng.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 #include "tests/support/scale.hpp"
+#include "tests/tools/importers/read_log.hpp"
 
 namespace whitewater::linearizability::causes_truth_test {
 namespace {

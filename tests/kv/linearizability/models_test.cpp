@@ -10,6 +10,7 @@
 #include "tests/kv/linearizability/mentions.hpp"
 #include "tests/kv/linearizability/random_history.hpp"
 #include "tests/support/scale.hpp"
+#include "tests/tools/importers/read_log.hpp"
 
 namespace whitewater::linearizability::models_test {
 namespace {

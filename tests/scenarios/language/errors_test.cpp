@@ -351,7 +351,7 @@ TEST(Errors, AFileThatIsNotTextHasOneError) {
     expect_error("\n \r\n\t\n", "", "empty");
     expect_error("# only a comment\n", ":1", "at least one step");
     expect_error("nodes 5\n", ":1", "at least one step");
-    expect_error(std::string("nodes 5\n\0\x01", 10), ":2", "binary");
+    expect_error(std::string("nodes 5\n\0\x01", 10), ":2", "byte 9 is 0x00");
     expect_error("nodes 5\nwait 2s # \xFF\n", ":2", "byte 19 is 0xFF");
     expect_error(std::string(10 * 1024 * 1024, 'x'), "", "10485760 bytes");
 }

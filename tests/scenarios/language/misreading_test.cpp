@@ -130,13 +130,18 @@ TEST(Saving, LineEndsTabsAndAMarkChangeNothing) {
     EXPECT_EQ(parsed(with_each(block, ' ', "\t")), parsed(block));
 }
 
-TEST(Saving, OtherEncodingsAreNamed) {
+TEST(Saving, OtherEncodingsAreRefusedAtTheirFirstByte) {
     using namespace std::string_literals;
-    for (const std::string& text : {"\xFF\xFEh\0e\0"s, "\xFE\xFF\0h\0e"s, "h\0e\0"s, "\0h\0e"s})
-        EXPECT_EQ(complaints(text), "test.scenario: this file is UTF-16; save it as UTF-8\n");
-    for (const std::string& text : {"\xFF\xFE\0\0h\0\0\0"s, "\0\0\0h"s})
-        EXPECT_EQ(complaints(text), "test.scenario: this file is UTF-32; save it as UTF-8\n");
-    EXPECT_NE(complaints("\x1F\x8B\x08\0"s).find("gzip"), std::string::npos);
+    EXPECT_EQ(complaints("heal\nheal # caf\xE9\n"),
+              "test.scenario:2: this file is not UTF-8 text: byte 16 is 0xE9; save it as UTF-8\n");
+    for (const auto& [text, place] : {std::pair{"\xFF\xFEh\0e\0"s, "byte 1 is 0xFF"},
+                                      {"h\0e\0"s, "byte 2 is 0x00"},
+                                      {"\0\0\0h"s, "byte 1 is 0x00"},
+                                      {"\x1F\x8B\x08\0"s, "byte 2 is 0x8B"}})
+        EXPECT_EQ(complaints(text),
+                  fmt::format("test.scenario:1: this file is not UTF-8 text: {}; unpack it if it "
+                              "is compressed, or save it as UTF-8\n",
+                              place));
 }
 
 TEST(Saving, WhiteSpaceHasLimitsToo) {

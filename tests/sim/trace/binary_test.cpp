@@ -8,6 +8,7 @@
 #include "sim/trace/files/chunk.hpp"
 #include "sim/trace/files/json.hpp"
 #include "sim/trace/files/parts.hpp"
+#include "tests/sim/trace/encode_chunk.hpp"
 #include "tests/sim/trace/samples.hpp"
 
 namespace whitewater::sim::binary_test {

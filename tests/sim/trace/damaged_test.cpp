@@ -12,6 +12,7 @@
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/json.hpp"
 #include "sim/trace/files/parts.hpp"
+#include "tests/sim/trace/encode_chunk.hpp"
 #include "tests/sim/trace/samples.hpp"
 #include "tests/support/scale.hpp"
 
@@ -292,9 +293,8 @@ TEST(TraceFile, SaysWhatAForeignFileProbablyIs) {
     };
     EXPECT_EQ(error(""), "x: the file is empty: it holds no trace\n");
     EXPECT_EQ(error("nodes 5\n"), "x: this is not a trace of Whitewater\n");
-    EXPECT_EQ(
-        error("\x1F\x8B\x08"),
-        "x: this is not a trace of Whitewater: it is compressed with gzip: unpack it first\n");
+    EXPECT_EQ(error("\x1F\x8B\x08"),
+              "x: this is not a trace of Whitewater: if it is compressed, unpack it first\n");
     EXPECT_EQ(error("<!doctype html>"),
               "x: this is not a trace of Whitewater: it looks like a web page; 'whitewater "
               "run --trace' writes the trace itself\n");

@@ -77,14 +77,6 @@ TEST(TraceJson, IsWrittenInPiecesThatEndWithANewline) {
     EXPECT_EQ(text, to_jsonl(trace));
 }
 
-TEST(TraceJson, WritesOneEventAsInTheFile) {
-    const Trace trace = small_trace();
-    const std::string text = to_jsonl(trace);
-    for (const Record& record : trace.records)
-        EXPECT_NE(text.find("\n" + event_json(trace, record.seq) + "\n"), std::string::npos)
-            << record.seq;
-}
-
 TEST(TraceJson, RefusesAFileThatIsCutOffAnywhere) {
     const std::string text = to_jsonl(small_trace());
     EXPECT_TRUE(from_jsonl(text.substr(0, text.size() - 1), "x.jsonl"))

@@ -3,6 +3,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tests/tools/importers/read_log.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::etcd_report_test {
@@ -133,13 +134,13 @@ TEST(EtcdReport, RecognizesAHashedValue) {
 TEST(EtcdReport, CombinesTheFilesOfAllClients) {
     const std::string one = operation(1, 5, txn("null", "[" + put_part("x", "1") + "]"), done(2));
     const std::string two = operation(2, 3, range_of("x"), found(pair("x", "1", 2)));
-    const Log log = read_etcd_report({{one, "client-1"}, {two, "client-2"}}).value();
+    const Log log = read_logs({{one, "client-1"}, {two, "client-2"}}).value();
     EXPECT_EQ(log.file, "client-1 and 1 other file");
     ASSERT_EQ(log.operations.size(), 2U);
     EXPECT_EQ(log.operations[1].id, "client-2:1");
-    EXPECT_TRUE(mentions(
-        to_text(read_etcd_report({{one, "a"}, {"{\"ClientId\":1\n", "b"}}).errors().front()),
-        {"b:1:1:", "never closed"}));
+    EXPECT_TRUE(
+        mentions(to_text(read_logs({{one, "a"}, {"{\"ClientId\":1\n", "b"}}).errors().front()),
+                 {"b:1:1:", "never closed"}));
 }
 
 TEST(EtcdReport, RejectsRequestsThatItDoesNotKnow) {

@@ -9,6 +9,7 @@
 
 #include "sim/base/check.hpp"
 #include "tests/support/project_file.hpp"
+#include "tests/tools/importers/read_log.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability {

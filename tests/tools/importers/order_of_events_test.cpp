@@ -4,6 +4,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tests/tools/importers/read_log.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::order_of_events_test {

@@ -3,6 +3,7 @@
 
 #include "kv/linearizability/checker.hpp"
 #include "tests/kv/linearizability/mentions.hpp"
+#include "tests/tools/importers/read_log.hpp"
 #include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::linearizability::readers_test {

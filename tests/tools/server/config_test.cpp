@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <fstream>
+
 #include "tests/support/project_file.hpp"
 #include "tests/tools/server/scratch_folder.hpp"
 #include "tools/server/member.hpp"
@@ -135,8 +137,15 @@ TEST(Config, ReadsWhatEditorsSaveOrNamesTheCause) {
         wide += {letter, '\0'};
         old_mac += letter == '\n' ? '\r' : letter;
     }
-    for (const std::string& saved : {windows, wide, old_mac})
-        EXPECT_EQ(read(saved).heartbeat, milliseconds(7));
+    const ScratchFolder folder;
+    const std::string file = folder.path() / "c.yaml";
+    for (const std::string& saved : {windows, wide, old_mac}) {
+        std::ofstream(file) << saved;
+        const Result<Config> config = load_config(file);
+        ASSERT_TRUE(config) << to_text(config.errors().front());
+        EXPECT_EQ(config.value().heartbeat, milliseconds(7));
+    }
+    EXPECT_TRUE(error_in(smallest + "# caf\xE9\n").starts_with("4:0 this file is not UTF-8 text"));
     for (const auto& [line, cause] : {std::pair{"\t- {id: 2}", "a tab"},
                                       {"heartbeat: “5ms”", "smart quotes"},
                                       {"\u00A0\u00A0- {id: 2}", "no-break space"},

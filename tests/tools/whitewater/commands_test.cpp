@@ -98,7 +98,7 @@ TEST(Commands, RefuseAnEndlessScenario) {
     for (const auto command : {run_command, format_command, explore_command}) {
         const CommandResult result = result_of(command, {"/dev/zero"});
         EXPECT_EQ(result.code, 2);
-        EXPECT_NE(result.err.find("binary file"), std::string::npos) << result.err;
+        EXPECT_NE(result.err.find("not UTF-8 text"), std::string::npos) << result.err;
     }
 }
 

@@ -83,11 +83,7 @@ Margins margins_of(std::string_view cell) {
 std::size_t width_of_text(std::string_view cell) {
     const Margins margins = margins_of(cell);
     if (margins.before == cell.size()) return 0;
-    const auto begins_character = [](char c) {
-        return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
-    };
-    const auto characters = std::count_if(cell.begin(), cell.end(), begins_character);
-    return static_cast<std::size_t>(characters) - margins.before - margins.after;
+    return count_characters(cell) - margins.before - margins.after;
 }
 
 // Returns the spaces that the row has at every separator. An empty cell needs none: "x,, 5".

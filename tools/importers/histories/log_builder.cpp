@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <set>
 #include <utility>
@@ -31,11 +30,7 @@ std::optional<std::uint32_t> process_of(const Datum& datum) {
 
 std::optional<std::int64_t> time_in(const Datum& datum) {
     if (datum.kind == Datum::Kind::integer) return datum.integer;
-    const std::string text = text_of(datum);
-    std::int64_t time = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), time);
-    return error == std::errc() && end == text.data() + text.size() ? std::optional(time)
-                                                                    : std::nullopt;
+    return whole_number<std::int64_t>(text_of(datum));
 }
 
 std::string too_many_operations_text() {
@@ -59,9 +54,14 @@ void LoggedEvent::take_key(const Datum& datum, DataStore& store) {
 }
 
 bool LoggedEvent::take_time(const Datum& datum) {
+    if (const std::optional<std::int64_t> whole = time_in(datum)) {
+        time = *whole;
+        time_rest.clear();
+        return has_time = true;
+    }
     const std::optional<ExactTime> exact = exact_time(datum);
     if (exact) std::tie(time, time_rest) = *exact;
-    if (!time_in(datum)) time_text = datum.text;
+    time_text = datum.text;
     return has_time = exact.has_value();
 }
 
@@ -70,12 +70,10 @@ std::optional<std::uint32_t> LogBuilder::number_of_process(const Datum& process)
     if (process.kind != Datum::Kind::integer && !process.is_word()) return std::nullopt;
     const std::string name = process.is_word() ? std::string(process.text) : to_text(process);
     if (name.empty()) return std::nullopt;
-    std::uint64_t number = 0;
-    const auto [end, error] = std::from_chars(name.data(), name.data() + name.size(), number);
-    const bool is_number = error == std::errc() && end == name.data() + name.size();
-    if (is_number && number <= max_process) return static_cast<std::uint32_t>(number);
+    const std::optional<std::uint64_t> number = whole_number<std::uint64_t>(name);
+    if (number && *number <= max_process) return static_cast<std::uint32_t>(*number);
     const bool is_malformed =
-        !is_number && process.kind != Datum::Kind::text && looks_like_a_number(name);
+        !number && process.kind != Datum::Kind::text && looks_like_a_number(name);
     return is_malformed ? std::nullopt : std::optional(processes_.number_of(name));
 }
 
@@ -182,12 +180,6 @@ std::string LogBuilder::handle_of(const LoggedEvent& event) const {
                             : fmt::format("operation {}", event.id);
 }
 
-// Returns "line 7", and names the file if there are several.
-std::string LogBuilder::line_text(int line) const {
-    const Place place = log_.place_of(line);
-    return fmt::format("line {}{}", place.line, log_.parts.empty() ? "" : " of " + place.file);
-}
-
 // The key and the value of an operation are those of its call, whatever its end says.
 void LogBuilder::note_contradictions(const LoggedEvent& end, const Logged& operation) {
     const bool is_ours = log_.format == Format::json_lines;
@@ -232,7 +224,7 @@ std::optional<Diagnostic> LogBuilder::call(const LoggedEvent& event) {
     const auto index = static_cast<std::uint32_t>(log_.operations.size());
     if (const auto earlier = called_operation(event))
         return wrong(event, fmt::format("{} was already called in {}{}", handle_of(event),
-                                        line_text(log_.operations[*earlier].call_line),
+                                        log_.line_text(log_.operations[*earlier].call_line),
                                         event.id.empty() ? " and has not ended" : ""));
     if (event.id.empty())
         open_[event.process] = index;
@@ -270,21 +262,21 @@ std::optional<Diagnostic> LogBuilder::end(const LoggedEvent& event, Ending endin
     Logged& operation = log_.operations[*open];
     if (operation.ending)
         return wrong(event, fmt::format("{} already ended in {}", handle_of(event),
-                                        line_text(operation.end_line)));
+                                        log_.line_text(operation.end_line)));
     if (event.process != operation.process)
-        return wrong(
-            event, fmt::format("{} was called by process {} in {}, but ends in process {}",
-                               handle_of(event), processes_.name_of(operation.process),
-                               line_text(operation.call_line), processes_.name_of(event.process)));
+        return wrong(event, fmt::format("{} was called by process {} in {}, but ends in process {}",
+                                        handle_of(event), processes_.name_of(operation.process),
+                                        log_.line_text(operation.call_line),
+                                        processes_.name_of(event.process)));
     if (event.is_mismatch && operation.f != "cas")
         return wrong(event,
                      fmt::format("only a cas can end with \"r\":false, not a {}", operation.f));
     if (!event.f.empty() && event.f != operation.f)
         return wrong(event, fmt::format("this is the end of a {}, but {} called a {}", event.f,
-                                        line_text(operation.call_line), operation.f));
+                                        log_.line_text(operation.call_line), operation.f));
     if (event.has_key && operation.has_key && event.key != operation.key)
         return wrong(event, fmt::format("this has the key {}, but its call in {} has {}", event.key,
-                                        line_text(operation.call_line), operation.key));
+                                        log_.line_text(operation.call_line), operation.key));
     operation.ending = ending;
     operation.result = event.value;
     operation.has_result = event.has_value;
@@ -319,15 +311,8 @@ namespace {
 // Returns the number that is written as `id`. Returns nullopt if several IDs could mean the same
 // number, such as 7 and 07.
 std::optional<std::uint64_t> number_of(std::string_view id) {
-    constexpr std::size_t max_digits = 18;
     const bool has_leading_zero = id.size() > 1 && id[0] == '0';
-    if (id.empty() || id.size() > max_digits || has_leading_zero) return std::nullopt;
-    std::uint64_t number = 0;
-    for (const char c : id) {
-        if (!is_digit(c)) return std::nullopt;
-        number = 10 * number + static_cast<std::uint64_t>(c - '0');
-    }
-    return number;
+    return has_leading_zero ? std::nullopt : whole_number<std::uint64_t>(id);
 }
 
 }  // namespace
@@ -367,10 +352,8 @@ namespace {
 
 std::optional<std::uint32_t> number_at_end(std::string_view name) {
     name.remove_prefix(name.find_last_not_of("0123456789") + 1);
-    std::uint32_t number = 0;
-    const bool fits =
-        std::from_chars(name.data(), name.data() + name.size(), number).ec == std::errc();
-    return fits && number <= max_process ? std::optional(number) : std::nullopt;
+    const std::optional<std::uint32_t> number = whole_number<std::uint32_t>(name);
+    return number <= max_process ? number : std::nullopt;
 }
 
 }  // namespace

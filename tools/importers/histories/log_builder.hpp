@@ -170,7 +170,6 @@ class LogBuilder {
     std::optional<Diagnostic> end(const LoggedEvent& event, Ending ending);
     std::optional<std::uint32_t> called_operation(const LoggedEvent& event) const;
     std::string handle_of(const LoggedEvent& event) const;
-    std::string line_text(int line) const;
     void note_contradictions(const LoggedEvent& end, const Logged& operation);
     void take_flag_of_read(const StatedValue& flag, Logged& read);
     void take_stated_values(const LoggedEvent& end, Logged& operation);

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <set>
 #include <utility>
 
@@ -19,37 +18,59 @@ namespace {
 constexpr int max_depth = 64;
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
-// Returns true for the characters that end a word of EDN.
-constexpr std::array<bool, 256> ends_word = [] {
-    std::array<bool, 256> all{};
-    for (const char c : std::string_view(" \t\n\r\f\v()[]{}\",;"))
-        all[static_cast<unsigned char>(c)] = true;
-    return all;
-}();
+// A table for each kind of token says which characters end it.
+using Endings = std::array<bool, 256>;
+
+consteval Endings endings_where(bool (*ends)(char)) {
+    Endings table{};
+    for (std::size_t byte = 0; byte < table.size(); ++byte)
+        table[byte] = ends(static_cast<char>(byte));
+    return table;
+}
+
+constexpr Endings ends_edn_word = endings_where([](char c) {
+    return contains(" \t\n\r\f\v()[]{}\",;", {&c, 1});
+});
+constexpr Endings ends_json_word = endings_where([](char c) {
+    const bool is_letter = in_lower_case(c) >= 'a' && in_lower_case(c) <= 'z';
+    return !is_letter && !is_digit(c) && !contains("+-.", {&c, 1});
+});
+// The part of a string that needs no unescaping.
+constexpr Endings ends_plain_text =
+    endings_where([](char c) { return is_control(c) || c == '"' || c == '\\'; });
+
+// Returns the text from `position` up to the next of `ends`, and moves `position` there.
+std::string_view take_token(std::string_view text, std::size_t& position, const Endings& ends) {
+    const std::size_t start = position;
+    std::size_t end = start;
+    while (end < text.size() && !ends[static_cast<unsigned char>(text[end])]) ++end;
+    position = end;
+    return {text.data() + start, end - start};
+}
 
 // Converts integers of up to 64 bits. Other numbers remain as written, and 07 keeps its text.
 void read_number(Datum& datum) {
     std::string_view digits = datum.text;
     if (digits.front() == '+') digits.remove_prefix(1);
     if (digits.back() == 'N') digits.remove_suffix(1);
-    const char* const last = digits.data() + digits.size();
-    const auto [end, error] = std::from_chars(digits.data(), last, datum.integer);
-    const bool is_integer = error == std::errc() && end == last;
-    datum.kind = is_integer ? Datum::Kind::integer : Datum::Kind::name;
-    if (is_integer && (digits.size() < 2 || digits[0] != '0')) datum.text = {};
+    const std::optional<std::int64_t> number = whole_number<std::int64_t>(digits);
+    datum.integer = number.value_or(0);
+    datum.kind = number ? Datum::Kind::integer : Datum::Kind::name;
+    if (number && (digits.size() < 2 || digits[0] != '0')) datum.text = {};
 }
 
 }  // namespace
 
-bool DataParser::next(Datum& datum) {
+bool DataParser::next(Datum& datum, Lifetime lifetime) {
+    if (!message_.empty() || !skip_blanks() || is_at_end()) return false;
     items_.clear();
-    lifetime_ = Lifetime::of_store;
-    return message_.empty() && skip_blanks() && !is_at_end() && read(datum, 0);
+    lifetime_ = lifetime;
+    return read(datum, 0);
 }
 
 bool DataParser::next_event(Datum& datum) {
     items_.clear();
-    lifetime_ = Lifetime::until_next_call;
+    lifetime_ = Lifetime::until_next_value;
     while (message_.empty() && skip_blanks()) {
         const char c = peek();
         event_start_ = at_;
@@ -117,10 +138,15 @@ bool DataParser::fail_at(const Datum& datum, std::string_view message) {
 }
 
 // Skips white space, comments, and tags. Returns false if one of them is incomplete.
-bool DataParser::skip_blanks() {
+inline bool DataParser::skip_blanks() {
+    const char c = peek();
+    const bool is_token = (c > ',' && c <= '~' && c != ';') || c == '"';  // as nearly all are
+    return is_token || (c == ',' && syntax_ == Syntax::json) || skip_any_blanks();
+}
+
+bool DataParser::skip_any_blanks() {
     while (!is_at_end()) {
         const char c = peek();
-        if (c > ',' && c <= '~' && c != ';') return true;  // as nearly all do
         if (is_space(c) || (syntax_ == Syntax::edn && c == ',')) {
             take();
         } else if (c == '\xEF' && text_.substr(at_).starts_with(byte_order_mark)) {
@@ -251,7 +277,7 @@ bool DataParser::read_items(Datum& datum, Datum::Kind kind, char close, int dept
     if (is_map && datum.items.size() % 2 == 1) return fail("the last key has no value");
     take();
     if (is_map && !has_no_key_twice(datum)) return false;
-    if (depth == 0 && lifetime_ == Lifetime::until_next_call) return true;
+    if (depth == 0 && lifetime_ == Lifetime::until_next_value) return true;
     datum.items = store_.keep(datum.items);
     items_.resize(start);
     return true;
@@ -278,9 +304,7 @@ bool DataParser::has_no_key_twice(const Datum& map) {
 }
 
 std::string_view DataParser::take_word() {
-    const std::size_t start = at_;
-    while (!is_at_end() && !ends_word[static_cast<unsigned char>(text_[at_])]) ++at_;
-    return text_.substr(start, at_ - start);
+    return take_token(text_, at_, ends_edn_word);
 }
 
 bool DataParser::read_word(Datum& datum) {
@@ -300,56 +324,37 @@ bool DataParser::read_word(Datum& datum) {
 }
 
 bool DataParser::read_json_word(Datum& datum) {
-    const std::size_t start = at_;
-    for (const std::string_view word : {"NaN", "Infinity", "-Infinity"}) {
-        if (peek() != word[0] || !text_.substr(at_).starts_with(word)) continue;
-        at_ += word.size();
-        datum.kind = Datum::Kind::name;
-        datum.text = word;
-        return true;
-    }
-    while (!is_at_end() && (is_digit(peek()) || (peek() >= 'a' && peek() <= 'z') ||
-                            std::string_view("+-.E").find(peek()) != std::string_view::npos))
-        ++at_;
-    datum.text = text_.substr(start, at_ - start);
-    if (datum.text.empty())
+    const std::string_view word = take_token(text_, at_, ends_json_word);
+    datum.text = word;
+    if (word.empty())
         return fail(fmt::format("'{}' is unexpected here", first_characters(text_.substr(at_), 1)));
-    if (is_json_number(datum.text)) {
+    if (is_json_number(word)) {
         read_number(datum);
-        return true;
+    } else if (word == "true" || word == "false" || word == "null") {
+        datum.kind = word == "null" ? Datum::Kind::nil : Datum::Kind::boolean;
+        datum.integer = word == "true" ? 1 : 0;
+        datum.text = {};
+    } else if (word == "NaN" || word == "Infinity" || word == "-Infinity") {
+        datum.kind = Datum::Kind::name;
+    } else {
+        return fail_at(datum, fmt::format("'{}' is not valid JSON", word));
     }
-    const bool is_known = datum.text == "true" || datum.text == "false" || datum.text == "null";
-    if (!is_known) return fail_at(datum, fmt::format("'{}' is not valid JSON", datum.text));
-    datum.kind = datum.text == "null" ? Datum::Kind::nil : Datum::Kind::boolean;
-    datum.integer = datum.text == "true" ? 1 : 0;
-    datum.text = {};
     return true;
-}
-
-Result<Data> read_data(std::string_view text, Syntax syntax, const std::string& file,
-                       int first_line) {
-    Data data;
-    DataParser parser(text, syntax, *data.store_, first_line);
-    for (Datum datum; parser.next(datum);) data.values_.push_back(datum);
-    if (const auto error = parser.error(file)) return *error;
-    return data;
 }
 
 // Parses the strings of EDN and JSON, with their escapes.
 
 bool DataParser::read_string(Datum& datum) {
     datum.kind = Datum::Kind::text;
-    const std::size_t start = at_;
-    while (!is_at_end() && is_plain_in_string(text_[at_])) ++at_;
-    if (peek() != '"') return read_escapes(datum, start);
-    datum.text = text_.substr(start, at_ - start);
+    datum.text = take_token(text_, at_, ends_plain_text);
+    if (peek() != '"') return read_escapes(datum);
     ++at_;
     return true;
 }
 
-// Reads the rest of a string that needs unescaping. Its characters from `start` on were plain.
-bool DataParser::read_escapes(Datum& datum, std::size_t start) {
-    std::string text(text_.substr(start, at_ - start));
+// Reads the rest of a string that needs unescaping. `datum` has the plain text before that.
+bool DataParser::read_escapes(Datum& datum) {
+    std::string text(datum.text);
     while (!is_at_end() && peek() != '"') {
         if (syntax_ == Syntax::json && is_control(peek()))
             return fail(
@@ -415,11 +420,10 @@ bool DataParser::read_code_point(std::string& text) {
 }
 
 bool DataParser::read_hex(std::uint32_t& point) {
-    const std::string_view digits = text_.substr(at_, 4);
-    const auto [end, error] =
-        std::from_chars(digits.data(), digits.data() + digits.size(), point, 16);
-    if (error != std::errc() || end != digits.data() + 4)
-        return fail("four hexadecimal digits should follow \\u");
+    const std::optional<std::uint32_t> number =
+        whole_number<std::uint32_t>(text_.substr(at_, 4), 16);
+    if (!number || text_.size() - at_ < 4) return fail("four hexadecimal digits should follow \\u");
+    point = *number;
     at_ += 4;
     return true;
 }

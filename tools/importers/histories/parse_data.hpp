@@ -1,7 +1,6 @@
 // A parser for both EDN and JSON.
 #pragma once
 
-#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -32,8 +31,19 @@ class DataParser {
     // REQUIRES: nothing was read, and there is no newline among them.
     void skip(std::size_t count) { at_ = count; }
 
+    // Starts over with one line, and reuses the parser's memory. REQUIRES: there was no error.
+    void restart(std::string_view line, int number) {
+        text_ = line;
+        line_ = number;
+        at_ = line_start_ = 0;
+    }
+
+    // How long `datum.items` of an outermost value remains valid. All that they refer to belongs to
+    // the store.
+    enum class Lifetime : std::uint8_t { of_store, until_next_value };
+
     // Reads the next value. Returns false at the end of the text and after an error.
-    bool next(Datum& datum);
+    bool next(Datum& datum, Lifetime lifetime = Lifetime::of_store);
 
     // Reads the next map for a caller that soon forgets it: `datum.items` remains valid only until
     // the next call, but all that they refer to remains valid. If the text has lists of maps, this
@@ -48,8 +58,6 @@ class DataParser {
     bool is_cut_off() const;
 
   private:
-    enum class Lifetime : std::uint8_t { of_store, until_next_call };
-
     bool is_at_end() const { return at_ == text_.size(); }
     char peek() const { return is_at_end() ? '\0' : text_[at_]; }
     int column() const { return static_cast<int>(at_ - line_start_) + 1; }
@@ -59,6 +67,7 @@ class DataParser {
     bool fail_at(const Datum& datum, std::string_view message);
 
     bool skip_blanks();
+    bool skip_any_blanks();
     bool skip_after_hash();
     bool read(Datum& datum, int depth);
     bool read_edn(Datum& datum, int depth);
@@ -66,7 +75,7 @@ class DataParser {
     bool read_items(Datum& datum, Datum::Kind kind, char close, int depth);
     bool has_no_key_twice(const Datum& map);
     bool read_string(Datum& datum);
-    bool read_escapes(Datum& datum, std::size_t start);
+    bool read_escapes(Datum& datum);
     bool read_escape(std::string& text);
     bool read_code_point(std::string& text);
     bool read_hex(std::uint32_t& point);
@@ -90,27 +99,5 @@ class DataParser {
     int error_line_ = 0;
     int error_column_ = 0;
 };
-
-// Values and the memory that they need, except their text.
-class Data {
-  public:
-    std::size_t size() const { return values_.size(); }
-    bool empty() const { return values_.empty(); }
-    const Datum& operator[](std::size_t i) const { return values_[i]; }
-    auto begin() const { return values_.begin(); }
-    auto end() const { return values_.end(); }
-
-  private:
-    friend Result<Data> read_data(std::string_view text, Syntax syntax, const std::string& file,
-                                  int first_line);
-
-    std::vector<Datum> values_;
-    std::shared_ptr<DataStore> store_ = std::make_shared<DataStore>();
-};
-
-// Reads all values in `text`, which must outlive them. `first_line` is the number of its first
-// line. An error names `file`, line, and column.
-Result<Data> read_data(std::string_view text, Syntax syntax, const std::string& file,
-                       int first_line = 1);
 
 }  // namespace whitewater::linearizability

@@ -7,7 +7,6 @@
 
 #include "kv/linearizability/recorded/datum.hpp"
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/parse_data.hpp"
 #include "tools/importers/histories/records.hpp"
 #include "tools/importers/histories/times.hpp"
@@ -139,10 +138,6 @@ class JepsenMaps {
 };
 
 }  // namespace
-
-std::optional<Diagnostic> read_edn(std::string_view text, LogBuilder& builder) {
-    return read_maps(text, builder, {});
-}
 
 std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
                                     const Renamings& renamings) {

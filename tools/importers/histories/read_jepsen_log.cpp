@@ -5,7 +5,6 @@
 
 #include "kv/linearizability/recorded/datum.hpp"
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/parse_data.hpp"
 
 namespace whitewater::linearizability {
@@ -111,6 +110,8 @@ class LogLines {
             event.type != LoggedEvent::Type::invoke && event.type != LoggedEvent::Type::ok;
         if (event.type == LoggedEvent::Type::disturbance) return builder_.add(event);
         if (auto problem = take_value(parser, line, event)) return problem;
+        if (!error_may_continue_ && !is_utf8(line))
+            return builder_.wrong(number, "this line is not UTF-8 text; save the file as UTF-8");
         // take_value() marks each failed cas without an error's text. But only in Jepsen's first
         // test of etcd did that mean that the cas found another value.
         event.is_mismatch = event.is_mismatch && is_prefix_of_etcd_test(line.substr(0, start));

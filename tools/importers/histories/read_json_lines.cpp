@@ -1,7 +1,6 @@
 // Reads JSON Lines, the format of Whitewater itself.
 #include <fmt/format.h>
 
-#include <array>
 #include <utility>
 
 #include "tools/importers/histories/formats.hpp"
@@ -13,6 +12,45 @@ namespace {
 
 using Problem = std::optional<Diagnostic>;
 
+// The fields that an event may have, or nullptr.
+struct EventFields {
+    const Datum* type = nullptr;
+    const Datum* process = nullptr;
+    const Datum* id = nullptr;
+    const Datum* f = nullptr;
+    const Datum* key = nullptr;
+    const Datum* value = nullptr;
+    const Datum* time = nullptr;
+    const Datum* success = nullptr;
+
+    // Adds the names and values of all other fields to `others`. "K" means "k", unless the object
+    // has both.
+    EventFields(const Datum& object, std::vector<Datum>& others) {
+        for (std::size_t i = 0; i < object.items.size(); i += 2) {
+            const std::string_view name = object.items[i].text;
+            const Datum** field = named(name);
+            if (field == nullptr && name.size() <= 2 &&
+                object.field(in_lower_case(name)) == &object.items[i + 1])
+                field = named(in_lower_case(name));
+            if (field == nullptr)
+                others.insert(others.end(), {object.items[i], object.items[i + 1]});
+            else
+                *field = &object.items[i + 1];
+        }
+    }
+
+    const Datum** named(std::string_view name) {
+        if (name == "e") return &type;
+        if (name == "p") return &process;
+        if (name == "t") return &time;
+        if (name == "v") return &value;
+        if (name == "f") return &f;
+        if (name == "k") return &key;
+        if (name == "id") return &id;
+        return name == "r" ? &success : nullptr;
+    }
+};
+
 // Reads lines such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"k0","v":"v41"}
 class JsonLines {
   public:
@@ -23,17 +61,14 @@ class JsonLines {
           is_ours_(dialect.renamings.empty()) {}
 
     Problem take(std::string_view line, int number, std::string_view text) {
-        if (is_ours_ && read_plain_event(line, number, store_, event_) &&
-            !has_flag(event_.other_fields))
-            return add(event_);
-        DataParser parser(line, Syntax::json, store_, number);
+        parser_.restart(line, number);
         Datum object;
-        const bool is_there = parser.next(object);
+        const bool is_there = parser_.next(object, DataParser::Lifetime::until_next_value);
         Datum other;
-        const bool is_only_one = !parser.next(other);
+        const bool is_only_one = !parser_.next(other);
         if (!is_there && is_unfinished_line(line, text))
-            return error_unless_cut_off(parser, builder_);
-        if (Problem problem = parser.error(builder_.log().file)) return problem;
+            return error_unless_cut_off(parser_, builder_);
+        if (Problem problem = parser_.error(builder_.log().file)) return problem;
         if (!is_there) return builder_.wrong(number, "each line should be one JSON object");
         if (object.kind != Datum::Kind::map || !is_only_one)
             return builder_.wrong(object.kind != Datum::Kind::map ? object : other,
@@ -42,13 +77,17 @@ class JsonLines {
     }
 
     Problem take(const Datum& object) {
-        const Datum* meta = object.field("meta");
-        const bool is_header =
-            meta != nullptr && object.field("e") == nullptr && object.items.size() <= 4;
-        if (is_header) return take_meta(object, *meta);
+        event_.clear();
+        const EventFields fields(object, event_.other_fields);
+        if (fields.type == nullptr && object.items.size() <= 4)
+            if (const Datum* meta = object.field("meta")) return take_meta(object, *meta);
         // The reader of records knows "E", too, and more names for the other fields.
         if (!std::exchange(has_event_, true) && object.find("e") == nullptr) is_ours_ = false;
-        return is_ours_ && !has_flag(object.items) ? take_event(object) : records_.take(object);
+        if (!is_ours_ || has_flag(event_.other_fields)) return records_.take(object);
+        if (Problem problem = take_type_and_process(object, fields)) return problem;
+        if (Problem problem = take_names(fields)) return problem;
+        if (Problem problem = take_values(fields)) return problem;
+        return builder_.add(event_);
     }
 
   private:
@@ -95,101 +134,73 @@ class JsonLines {
         return std::nullopt;
     }
 
-    Problem take_event(const Datum& object) {
-        LoggedEvent event;
-        event.line = object.line;
-        event.column = object.column;
-        const Datum* type = object.field("e");
-        if (type == nullptr) return builder_.wrong(object, "an event needs an \"e\"");
-        const auto known = event_type(type->text);
-        if (!known)
-            return builder_.wrong(
-                *type, fmt::format("{} should be invoke, ok, fail, or info", to_text(*type)));
-        event.type = *known;
-        const Datum* process = object.field("p");
-        const auto ordinal =
-            process != nullptr ? builder_.number_of_process(*process) : std::nullopt;
-        if (!ordinal)
-            return builder_.wrong(process == nullptr ? object : *process,
+    Problem take_type_and_process(const Datum& object, const EventFields& fields) {
+        event_.line = object.line;
+        event_.column = object.column;
+        if (fields.type == nullptr) return builder_.wrong(object, "an event needs an \"e\"");
+        const auto type = event_type(fields.type->text);
+        if (!type)
+            return builder_.wrong(*fields.type,
+                                  to_text(*fields.type) + " should be invoke, ok, fail, or info");
+        event_.type = *type;
+        const auto process =
+            fields.process != nullptr ? builder_.number_of_process(*fields.process) : std::nullopt;
+        if (!process)
+            return builder_.wrong(fields.process == nullptr ? object : *fields.process,
                                   "\"p\" should be the number or the name of the process");
-        event.process = *ordinal;
-        if (Problem problem = take_names(object, event)) return problem;
-        if (const Datum* value = object.field("v")) {
-            event.value = *value;
-            event.has_value = true;
-        }
-        for (std::size_t i = 0; i < object.items.size(); i += 2)
-            if (const std::string name = in_lower_case(object.items[i].text);
-                !is_field_of_events(name) || object.field(name) != &object.items[i + 1])
-                event.other_fields.insert(event.other_fields.end(),
-                                          {object.items[i], object.items[i + 1]});
-        return take_rest(object, event);
+        event_.process = *process;
+        return std::nullopt;
     }
 
     // Reads the operation's ID, its name, and its key. Each is a text, a number, or {"hex":"ff"},
     // which stands for bytes that are not UTF-8.
-    Problem take_names(const Datum& object, LoggedEvent& event) {
-        const std::array<std::pair<const char*, std::string_view*>, 3> names = {
-            {{"id", &event.id}, {"f", &event.f}, {"k", &event.key}}};
-        for (const auto& [field, name] : names) {
-            const Datum* datum = object.field(field);
-            if (datum == nullptr) continue;
-            const bool is_hex = datum->items.size() == 2 && datum->find("hex") != nullptr;
-            const bool is_name = datum->is_word() || datum->kind == Datum::Kind::integer || is_hex;
-            if (!is_name)
-                return builder_.wrong(*datum,
-                                      fmt::format("\"{}\" should be a text or a number", field));
-            *name = datum->is_word() ? datum->text : store_.keep(text_of(*datum));
+    Problem take_names(const EventFields& fields) {
+        for (const Datum* name : {fields.id, fields.f, fields.key}) {
+            if (name == nullptr || name->is_word() || name->kind == Datum::Kind::integer) continue;
+            if (name->items.size() != 2 || name->find("hex") == nullptr)
+                return builder_.wrong(*name, fmt::format("\"{}\" should be a text or a number",
+                                                         in_lower_case(name_of_field(name))));
         }
-        event.f = store_.keyword(event.f);
-        if (const Datum* key = object.field("k")) event.take_key(*key, store_);
+        if (fields.id != nullptr) event_.id = name_in(*fields.id, builder_);
+        if (fields.f != nullptr) event_.f = store_.keyword(name_in(*fields.f, builder_));
+        if (fields.key != nullptr) event_.take_key(*fields.key, store_);
         return std::nullopt;
     }
 
-    Problem take_rest(const Datum& object, LoggedEvent& event) {
-        const Datum* time = object.field("t");
-        if (time != nullptr && !time->is_nil() && !event.take_time(*time))
+    Problem take_values(const EventFields& fields) {
+        event_.has_value = fields.value != nullptr;
+        if (event_.has_value) event_.value = *fields.value;
+        if (fields.time != nullptr && !fields.time->is_nil() && !event_.take_time(*fields.time))
             return builder_.wrong(
-                *time, "\"t\" should be a number of microseconds, below 2^63, or an ISO time");
-        if (const Datum* success = object.field("r")) {
-            if (success->kind != Datum::Kind::boolean)
-                return builder_.wrong(*success, "\"r\" should be true or false");
-            if (event.type != LoggedEvent::Type::ok)
-                return builder_.wrong(*success, "only an ok can have an \"r\"");
-            event.is_mismatch = success->integer == 0;
-        }
-        return add(event);
-    }
-
-    Problem add(const LoggedEvent& event) {
-        has_event_ = true;
-        return builder_.add(event);
+                *fields.time,
+                "\"t\" should be a number of microseconds, below 2^63, or an ISO time");
+        if (fields.success == nullptr) return std::nullopt;
+        if (fields.success->kind != Datum::Kind::boolean)
+            return builder_.wrong(*fields.success, "\"r\" should be true or false");
+        if (event_.type != LoggedEvent::Type::ok)
+            return builder_.wrong(*fields.success, "only an ok can have an \"r\"");
+        event_.is_mismatch = fields.success->integer == 0;
+        return std::nullopt;
     }
 
     LogBuilder& builder_;
     DataStore& store_;
+    DataParser parser_{"", Syntax::json, store_};
     RecordReader records_;
     bool is_ours_;       // false if the fields have other names
-    LoggedEvent event_;  // of the latest plain line
+    LoggedEvent event_;  // reused, so that its fields need no new memory
     bool has_header_ = false;
     bool has_event_ = false;
 };
 
 // Returns false for what formatters make of JSON Lines: an array, or objects over several lines.
 bool has_object_per_line(std::string_view text) {
-    const std::size_t start = text.find_first_not_of(" \t\r\n");
-    if (start == std::string_view::npos) return true;
-    const std::size_t next = text.find_first_not_of(" \t\r", start + 1);
-    return text[start] != '[' && (next == std::string_view::npos || text[next] != '\n');
+    text = trimmed_left(text);
+    const std::size_t next = text.find_first_not_of(" \t\r", 1);
+    return !text.starts_with('[') && (next == std::string_view::npos || text[next] != '\n');
 }
 
 }  // namespace
-
-std::optional<Diagnostic> read_json_lines(std::string_view text, LogBuilder& builder) {
-    const Renamings none;
-    HistoryConventions dialect{none};
-    return read_json(text, builder, dialect);
-}
 
 std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
                                     HistoryConventions& dialect) {

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "tools/importers/histories/formats.hpp"
-#include "tools/importers/histories/jepsen.hpp"
 #include "tools/importers/histories/log_builder.hpp"
 #include "tools/importers/histories/records.hpp"
 
@@ -112,16 +111,29 @@ Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
     if (file == files.end()) return error;
     for_each_line(file->text, [&](std::string_view line, int number) -> Problem {
         if (number < error.place.line) return std::nullopt;
-        const auto has = [line](std::string_view part) {
-            return line.find(part) != std::string_view::npos;
-        };
-        if (has("\u201C") || has("\u201D"))
+        if (has_any(line, {"\u201C", "\u201D"}))
             error.message += "; this line has smart quotes, which should be \"";
-        else if (has("\u00A0"))
+        else if (contains(line, "\u00A0"))
             error.message += "; this line has a non-breaking space";
         return error;
     });
     return error;
+}
+
+// A client's operations are in one file, so the lines never say how those of several overlapped.
+Result<Log> read_by_client(const Texts& files) {
+    LogBuilder builder(Format::etcd_report, files.front().file, EventOrder::times);
+    if (Problem problem = read_etcd_report(files, builder)) return *problem;
+    if (Problem problem = builder.finish()) return *problem;
+    return finished(builder);
+}
+
+// Returns an error unless the file is UTF-8. Its last character may be cut off, so it doesn't
+// count.
+Problem encoding_error(const NamedText& file) {
+    const Result<std::string_view> text =
+        plain_text_in(utf8_prefix(file.text, file.text.size() - 1), file.file);
+    return text ? Problem() : text.errors().front();
 }
 
 Diagnostic unknown_format(const std::string& file) {
@@ -153,17 +165,18 @@ Result<Format> common_format(const Texts& files, const Renamings& renamings) {
 
 }  // namespace
 
-Result<Log> read_logs_together(std::vector<NamedText> files, std::optional<Format> format) {
-    return read_renamed_logs(std::move(files), format, {});
-}
-
-Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format> format,
-                              const Renamings& renamings) {
+Result<Log> read_logs(std::vector<NamedText> files, std::optional<Format> format,
+                      const Renamings& renamings) {
     const Result<Format> chosen =
         format ? Result<Format>(*format) : common_format(files, renamings);
     if (!chosen) return chosen.errors();
-    for (NamedText& file : files) file.text = without_byte_order_mark(file.text);
-    if (chosen.value() == Format::etcd_report) return read_etcd_report(files);
+    for (NamedText& file : files) {
+        // In Jepsen's log, the lines of other loggers may have any bytes.
+        if (chosen.value() != Format::etcd)
+            if (Problem problem = encoding_error(file)) return *problem;
+        file.text = without_byte_order_mark(file.text);
+    }
+    if (chosen.value() == Format::etcd_report) return read_by_client(files);
     if (Problem problem = too_many_operations(files)) return *problem;
     HistoryConventions dialect{renamings};
     Result<Log> log = read_in_any_scope(files, chosen.value(), dialect);
@@ -179,26 +192,6 @@ Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format
         (!operations.front().has_key ||
          std::any_of(operations.begin(), operations.end(), shows_missing_key)))
         log.value().format = Format::jepsen_edn;
-    return log;
-}
-
-Result<Log> read_log_in_place(std::string_view text, const std::string& file,
-                              std::optional<Format> format) {
-    return read_logs_together({{text, file}}, format);
-}
-
-// A client's operations are in one file, so the lines never say how those of several overlapped.
-Result<Log> read_etcd_report(const std::vector<NamedText>& files) {
-    LogBuilder builder(Format::etcd_report, files.front().file, EventOrder::times);
-    if (Problem problem = read_etcd_report(files, builder)) return *problem;
-    if (Problem problem = builder.finish()) return *problem;
-    return finished(builder);
-}
-
-Result<Log> read_log(std::string_view text, const std::string& file, std::optional<Format> format) {
-    const auto copy = std::make_shared<const std::string>(text);
-    Result<Log> log = read_log_in_place(*copy, file, format);
-    if (log) log.value().text = copy;
     return log;
 }
 
@@ -219,9 +212,9 @@ constexpr std::array<std::pair<std::string_view, Format>, 6> formats = {{
 // follows a key, unless it belongs to a keyword.
 bool is_json_array(std::string_view text) {
     const auto skip = [&](char expected) {
-        const std::size_t at = text.find_first_not_of(" \t\r\n");
-        if (at == std::string_view::npos || text[at] != expected) return false;
-        text.remove_prefix(at + 1);
+        text = trimmed_left(text);
+        if (!text.starts_with(expected)) return false;
+        text.remove_prefix(1);
         return true;
     };
     if (!skip('[') || !skip('{') || !skip('"')) return false;
@@ -261,12 +254,6 @@ bool begins_with_map(std::string_view text) {
 
 }  // namespace
 
-std::string_view without_byte_order_mark(std::string_view text) {
-    constexpr std::string_view mark = "\xEF\xBB\xBF";
-    if (text.starts_with(mark)) text.remove_prefix(mark.size());
-    return text;
-}
-
 std::string_view name_of(Format format) {
     for (const auto& [name, known] : formats)
         if (known == format) return name;
@@ -280,15 +267,11 @@ std::optional<Format> format_named(std::string_view name) {
 }
 
 std::optional<Format> detect_format(std::string_view text) {
-    text = without_byte_order_mark(text);
-    const std::size_t start = text.find_first_not_of(" \t\r\n");
-    if (start == std::string_view::npos) return std::nullopt;
-    text.remove_prefix(start);
+    text = trimmed_left(without_byte_order_mark(text));
+    if (text.empty()) return std::nullopt;
     const std::string_view line = text.substr(0, text.find('\n'));
     if (line.starts_with("INFO") || is_history_txt(line)) return Format::etcd;
-    const std::size_t next = text.find_first_not_of(" \t\r\n", 1);
-    const bool is_json_object =
-        text[0] == '{' && next != std::string_view::npos && text[next] == '"';
+    const bool is_json_object = text[0] == '{' && trimmed_left(text.substr(1)).starts_with('"');
     if (is_json_object || is_json_array(text)) return format_of_json(text);
     const bool may_be_edn = std::string_view("{[(#;").find(text[0]) != std::string_view::npos;
     if (!(may_be_edn && begins_with_map(text)) && has_logged_call(text)) return Format::etcd;
@@ -306,10 +289,11 @@ std::optional<Format> detect_format(std::string_view text) {
 std::optional<Diagnostic> LogBuilder::place_by_time() {
     // `early_` is set if some event came after one with a later time.
     if (early_ && line_without_time_)
-        return wrong(early_->line,
-                     fmt::format("this event is earlier than the one in {}, but the events "
-                                 "cannot be sorted by time, because the one in {} has no time",
-                                 line_text(early_->line_before), line_text(*line_without_time_)));
+        return wrong(
+            early_->line,
+            fmt::format("this event is earlier than the one in {}, but the events "
+                        "cannot be sorted by time, because the one in {} has no time",
+                        log_.line_text(early_->line_before), log_.line_text(*line_without_time_)));
     log_.operations.reserve(calls_);
     std::vector<const LoggedEvent*> sorted;
     for (const LoggedEvent& event : collected_) sorted.push_back(&event);

@@ -7,7 +7,7 @@
 #include <limits>
 
 #include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/jepsen.hpp"
+#include "tools/importers/histories/formats.hpp"
 #include "tools/importers/histories/log_builder.hpp"
 #include "tools/importers/histories/times.hpp"
 

@@ -67,20 +67,6 @@ class RecordReader {
     std::vector<Datum> replacements_;
 };
 
-// Returns true if one of the first lines is the header of a table with a column of operations.
-bool is_csv_history(std::string_view text, const Renamings& renamings);
-
-// These read a history as their counterparts in formats.hpp and log.hpp do, but with the user's
-// names for the fields.
-std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
-                                   HistoryConventions& dialect);
-std::optional<Diagnostic> read_json(std::string_view text, LogBuilder& builder,
-                                    HistoryConventions& dialect);
-std::optional<Diagnostic> read_maps(std::string_view text, LogBuilder& builder,
-                                    const Renamings& renamings);
-Result<Log> read_renamed_logs(std::vector<NamedText> files, std::optional<Format> format,
-                              const Renamings& renamings);
-
 // Returns the field that names the operation, or nullptr.
 inline const Datum* take_operation_name(FieldFinder& record) {
     return record.take({"op", "f", "operation"});

@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "tools/importers/histories/jepsen.hpp"
+#include "tools/importers/histories/formats.hpp"
 
 namespace whitewater::linearizability {
 namespace {

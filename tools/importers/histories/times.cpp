@@ -2,7 +2,6 @@
 #include "tools/importers/histories/times.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <string>
 
@@ -26,11 +25,10 @@ std::optional<ExactTime> exact_time(const Datum& datum) {
     // Without trailing zeros, two fractions compare as strings just as they do as numbers.
     fraction.erase(fraction.find_last_not_of('0') + 1);
     if (date) return ExactTime{*date, fraction};
-    std::int64_t whole = 0;
-    // INT64_MIN is refused because `whole - 1` below would overflow.
-    if (!is_json_number(text) || text.find_first_of("eE") != std::string::npos ||
-        std::from_chars(text.data(), text.data() + point, whole).ec != std::errc() ||
-        whole == INT64_MIN)
+    const std::int64_t whole =
+        whole_number<std::int64_t>(text.substr(0, point)).value_or(INT64_MIN);
+    // INT64_MIN itself is refused, too, because `whole - 1` below would overflow.
+    if (!is_json_number(text) || has_any(text, {"e", "E"}) || whole == INT64_MIN)
         return std::nullopt;
     if (!text.starts_with('-') || fraction.empty()) return ExactTime{whole, fraction};
     // Make the fraction of a negative time positive: -1.25 becomes -2 + 0.75.

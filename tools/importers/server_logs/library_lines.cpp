@@ -4,15 +4,11 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
-#include <iterator>
-#include <sstream>
 
 #include "kv/linearizability/recorded/datum.hpp"
 #include "tools/importers/histories/times.hpp"
-#include "tools/importers/server_logs/libraries.hpp"
 #include "tools/importers/server_logs/lines.hpp"
-#include "tools/importers/server_logs/names.hpp"
-#include "tools/importers/server_logs/unknown_fields.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 namespace whitewater::tools {
 
@@ -185,7 +181,7 @@ bool LibraryLineReader::take(LogText line) {
             file_.doubt(file_.this_line(damaged_lines, "several messages"));
     file_.logs.styles.insert(is_hashicorp ? "hashicorp/raft" : library_of_line(line_, message));
     // The file may end within "raft_id: 12", which would then name another server.
-    if (file_.may_be_cut_off && message != line_ && linearizability::is_digit(line_.back()))
+    if (file_.may_be_cut_off && message != line_ && is_digit(line_.back()))
         file_.note_false_alarm_risk(
             file_.this_line("cut-off", "no end, so its last value may be incomplete"));
     ServerEvent event;
@@ -400,15 +396,12 @@ void LibraryLineReader::note_possible_new_run() {
 // Servers that begin with different voters are different clusters, and each may have its own leader
 // of term 1. A server that joins later begins with none.
 void LibraryLineReader::note_first_voters(LogText list) {
-    std::string text(list);
-    std::replace_if(
-        text.begin(), text.end(),
-        [](char c) {
-            return contains(",{}", {&c, 1});
-        },
-        ' ');
-    std::istringstream words(text);
-    const std::set<std::string> voters{std::istream_iterator<std::string>(words), {}};
+    std::set<std::string> voters;
+    while (!list.empty()) {
+        const LogText voter = list.substr(0, list.find_first_of(",{} \t"));
+        if (!voter.empty()) voters.emplace(voter);
+        list.remove_prefix(std::min(voter.size() + 1, list.size()));
+    }
     if (voters.empty()) return;
     const std::uint32_t group = file_.group_named(std::string(group_of_line()));
     if (file_.logs.first_voters.try_emplace(group, voters).first->second == voters) return;

@@ -2,15 +2,17 @@
 #include "tools/importers/server_logs/lines.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
+#include <utility>
 
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 #include "tools/importers/histories/parse_data.hpp"
-#include "tools/importers/server_logs/libraries.hpp"
-#include "tools/importers/server_logs/names.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 namespace whitewater::tools {
 
@@ -84,7 +86,7 @@ bool resembles_event(std::string_view written) {
     constexpr std::string_view key = "event";
     constexpr std::size_t longest_rest = 32;  // enough for the quotes and the name of any event
     if (!has_word(written, "node")) return false;
-    const std::string lower = linearizability::in_lower_case(written);
+    const std::string lower = in_lower_case(written);
     const std::string_view text = lower;
     for (std::size_t start = text.find(key); start != nowhere; start = text.find(key, start + 1)) {
         const std::string_view rest = text.substr(start + key.size(), longest_rest);
@@ -173,8 +175,8 @@ LogStyle style_of_log(std::string_view text, const linearizability::Renamings& r
 // history. A history has an invocation among its first lines, so even a long one is ruled out
 // quickly.
 bool is_server_log(std::string_view text, const linearizability::Renamings& renamings) {
-    text = linearizability::without_byte_order_mark(text);
-    if (text.find_first_not_of(" \t\r\n") == nowhere) return true;
+    text = without_byte_order_mark(text);
+    if (trimmed_left(text).empty()) return true;
     if (sim::is_binary_trace(as_bytes(text)) || text.starts_with("{\"format\":\"whitewater"))
         return false;
     const std::string_view beginning = text.substr(0, 100);
@@ -182,7 +184,7 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
     for (WholeLineReader lines(text); lines.has_more_lines();)
         if (const std::string_view line = lines.take();
             has_word(line, "invoke") || contains(line, "whitewater-trace"))
-            if (is_of_other_format(linearizability::in_lower_case(line))) return false;
+            if (is_of_other_format(in_lower_case(line))) return false;
     return style_of_log(text, renamings) != LogStyle::none;
 }
 
@@ -419,6 +421,62 @@ std::string_view WholeLineReader::joined_with_rest(std::string_view line) {
         restored_ += line.substr(part->begin, part->end - part->begin);
     }
     return restored_ += line.substr(part->end);
+}
+
+// Looks up the names of events.
+
+namespace {
+
+constexpr std::array<std::pair<std::string_view, ServerEvent::Kind>, 12> kinds = {{
+    {"start", ServerEvent::Kind::start},
+    {"follower", ServerEvent::Kind::other_role},
+    {"pre_candidate", ServerEvent::Kind::other_role},
+    {"candidate", ServerEvent::Kind::other_role},
+    {"learner", ServerEvent::Kind::other_role},
+    {"leader", ServerEvent::Kind::leader},
+    {"vote", ServerEvent::Kind::vote},
+    {"append", ServerEvent::Kind::append},
+    {"truncate", ServerEvent::Kind::truncate},
+    {"commit", ServerEvent::Kind::commit},
+    {"apply", ServerEvent::Kind::apply},
+    {"snapshot", ServerEvent::Kind::snapshot},
+}};
+
+}  // namespace
+
+std::optional<ServerEvent::Kind> server_event_named(std::string_view name) {
+    for (const auto& [known, kind] : kinds)
+        if (linearizability::is_same_word(known, name)) return kind;
+    return std::nullopt;
+}
+
+std::optional<ServerEvent::Kind> server_event_of(const Datum& name,
+                                                 const linearizability::Renamings& renamings) {
+    return server_event_named(standard_name_of(name, renamings, server_event_named));
+}
+
+const Datum* take_event_name(linearizability::FieldFinder& record) {
+    const auto* const field = record.find({"event"});
+    if (field == nullptr) return nullptr;
+    record.prefer_map_of(*field);
+    return record.take({"event"});
+}
+
+const linearizability::FieldFinder::Field* misnamed_event(linearizability::FieldFinder& record) {
+    for (const auto& field : record.fields()) {
+        const std::optional<ServerEvent::Kind> kind = server_event_named(field.value->text);
+        if (!kind || kind == ServerEvent::Kind::other_role) continue;
+        if (record.find({"node"}) == nullptr) break;
+        return kind == ServerEvent::Kind::start || record.find({"term"}) != nullptr ? &field
+                                                                                    : nullptr;
+    }
+    return nullptr;
+}
+
+std::optional<std::uint64_t> raft_number(const Datum* datum) {
+    if (datum == nullptr) return std::nullopt;
+    const auto number = static_cast<std::uint64_t>(linearizability::time_in(*datum).value_or(-1));
+    return number < raft::number_limit ? std::optional(number) : std::nullopt;
 }
 
 }  // namespace whitewater::tools

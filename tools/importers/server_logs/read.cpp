@@ -8,10 +8,8 @@
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/hash.hpp"
 #include "sim/base/text.hpp"
-#include "tools/importers/server_logs/libraries.hpp"
 #include "tools/importers/server_logs/lines.hpp"
-#include "tools/importers/server_logs/names.hpp"
-#include "tools/importers/server_logs/unknown_fields.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 namespace whitewater::tools {
 
@@ -255,7 +253,7 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
                           "this log exceeds the limit of 20 million lines; leave out the lines of "
                           "other loggers, or check a part of it, which may begin at any line",
                           ""};
-    text = linearizability::without_byte_order_mark(text);
+    text = without_byte_order_mark(text);
     const bool has_last_newline = text.ends_with('\n');
     const bool is_of_library = style_of_log(text, options.renamings) == LogStyle::library;
     const std::size_t events_before = logs.events.size();
@@ -274,6 +272,10 @@ std::optional<Diagnostic> add_server_log(std::string_view text, const std::strin
         if (line.find_first_not_of(" \t\r") == std::string_view::npos) continue;
         const bool is_read = is_of_library ? library.take(line) : events.take(line);
         if (events.problem()) return events.problem();
+        // Only an event counts, because the lines of other loggers may have any bytes.
+        if (is_read && !is_of_library && !file.may_be_cut_off && !is_utf8(line))
+            return Diagnostic{
+                {name, file.line}, "this line is not UTF-8 text; save the file as UTF-8", ""};
         // Count every ignored line, but keep the place of only the first.
         if (!is_read && logs.lines.count++ == 0) logs.lines = file.this_line("");
     }

@@ -1,5 +1,5 @@
 // Tries each unknown field as a group, as the content of an entry, and as a flag of a vote.
-#include "tools/importers/server_logs/unknown_fields.hpp"
+#include "tools/importers/server_logs/log_file.hpp"
 
 #include <fmt/format.h>
 
@@ -173,7 +173,7 @@ namespace {
 constexpr std::string_view decimal_digits = "0123456789";
 
 bool is_tag_letter(char character) {
-    const char lower = linearizability::in_lower_case(character);
+    const char lower = in_lower_case(character);
     return lower >= 'a' && lower <= 'z';
 }
 
@@ -238,7 +238,7 @@ bool is_range_with_replica(std::string_view name, std::string_view rest) {
 bool names_group(std::string_view name, std::string_view value) {
     constexpr std::array<std::string_view, 6> nouns = {"group",  "shard",   "partition",
                                                        "tablet", "channel", "vnode"};
-    std::string letters = linearizability::in_lower_case(name);
+    std::string letters = in_lower_case(name);
     std::erase_if(letters, [](char character) { return !is_tag_letter(character); });
     std::string_view noun = letters;
     if (noun.starts_with("raft")) noun.remove_prefix(4);
@@ -262,7 +262,7 @@ std::vector<LogTag> tags_of(std::string_view line) {
     std::vector<LogTag> tags;
     for (std::size_t start = 0; start < line.size() && tags.size() < most_tags; ++start) {
         if (!is_tag_letter(line[start])) continue;
-        const bool follows_digit = start > 0 && linearizability::is_digit(line[start - 1]);
+        const bool follows_digit = start > 0 && is_digit(line[start - 1]);
         const std::size_t context = std::min(start, longest_context);
         const std::string_view text_before = line.substr(start - context, context);
         const std::string_view name = line.substr(start, length_of_tag_name(line.substr(start)));

@@ -259,7 +259,7 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     if (!targets) return targets.errors();
     std::vector<Diagnostic> errors;
     if (!parsed.files.empty()) errors.push_back(about(parsed.files[0], "this is not an option"));
-    if (parsed.options.count("history") != 0)
+    if (parsed.has("history"))
         for (Diagnostic& error : tools::output_errors(
                  {}, {{"--history", file_of(parsed, "history"), tools::FileKind::history}}))
             errors.push_back(std::move(error));
@@ -268,7 +268,7 @@ Result<LoadSettings> settings_of(const Parsed& parsed) {
     const auto size = read_bytes(text_of(parsed, "value-size"));
     if (!size.value) errors.push_back(about("--value-size", size.problem));
     if (size.value > 1U << 30U) errors.push_back(about("--value-size", "expected at most 1GiB"));
-    const bool has_connections = parsed.options.count("connections") != 0;
+    const bool has_connections = parsed.has("connections");
     LoadSettings settings{
         .targets = targets.value().servers,
         .clients = count_within(parsed, "clients", {1, 100'000}, errors),
@@ -319,7 +319,7 @@ int bench_command(const Words& words) {
     const LoadResult result = run_load(settings.value());
     if (settings.value().progress) tools::print_err_bytes("\033[K");
     if (!history_file.empty()) tools::write_file(history_file, history);
-    (parsed.options.count("json") != 0 ? print_json : print_text)(result);
+    (parsed.has("json") ? print_json : print_text)(result);
     if (result.was_interrupted) return exit_code(scenarios::Verdict::interrupted);
     return result.latencies.count() > 0 ? 0 : exit_unavailable;
 }

@@ -149,7 +149,7 @@ std::vector<Diagnostic> create(const fs::path& file, const Parsed& parsed) {
     std::string text = fmt::format(
         "# A cluster on this machine. tools/server/README.md describes all settings.\n"
         "name: local-{:06x}\njournal: {}\nservers:\n",
-        random_number() >> 40, parsed.options.count("trace") != 0 ? "64MiB" : "off");
+        random_number() >> 40, parsed.has("trace") ? "64MiB" : "off");
     for (std::uint64_t i = 0; i < nodes; ++i)
         text += fmt::format(
             "  - id: {0}\n    client: 127.0.0.1:{1}\n    peer: 127.0.0.1:{2}\n"
@@ -167,7 +167,7 @@ std::optional<Diagnostic> contradiction(const Parsed& parsed, const Config& conf
                tools::text_of(parsed, option) != std::to_string(value);
     };
     if (!differs("nodes", config.servers.size()) && !differs("port", config[node(1)].client.port) &&
-        (parsed.options.count("trace") == 0 || config.journal > 0))
+        (!parsed.has("trace") || config.journal > 0))
         return std::nullopt;
     return about(tools::text_of(parsed, "dir"),
                  "this cluster exists, and has other settings; delete its folder after 'cluster "

@@ -132,7 +132,7 @@ Message for_keys(const Parsed& parsed) {
     Message message;
     std::string key = parsed.files.front();
     message.set_key(key);
-    if (parsed.options.count("prefix") == 0) return message;
+    if (!parsed.has("prefix")) return message;
     const std::string zero(1, '\0');
     if (key.empty()) message.set_key(zero);
     key.erase(key.find_last_not_of('\xFF') + 1);

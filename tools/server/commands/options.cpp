@@ -1,5 +1,4 @@
 // Reads the options that several commands have.
-#include <sstream>
 
 #include "scenarios/language/quantity.hpp"
 #include "tools/server/commands/commands.hpp"
@@ -17,8 +16,7 @@ namespace {
 
 Result<Targets> endpoints_in(const std::string& list) {
     Targets targets;
-    std::istringstream words(list + ",");
-    for (std::string word; std::getline(words, word, ',');) {
+    for (const std::string& word : tools::split_at_each(list + ',', ',')) {
         const auto [scheme, address] = read_url(word);
         if (scheme == Scheme::https) targets.usual_tls.emplace();
         if (!address)
@@ -33,7 +31,7 @@ Result<Targets> endpoints_in(const std::string& list) {
 
 // Returns servers that have only their addresses so far.
 Result<Targets> endpoints_of(const Parsed& parsed) {
-    if (parsed.options.count("endpoints") != 0) return endpoints_in(text_of(parsed, "endpoints"));
+    if (parsed.has("endpoints")) return endpoints_in(text_of(parsed, "endpoints"));
     const std::string file = file_of(parsed, "config");
     if (parsed.options["config"].defaulted() && !std::filesystem::exists(file))
         return Targets{{Connection::Target{{"127.0.0.1", 2379}}}, Targets::Source::usual_port};

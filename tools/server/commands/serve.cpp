@@ -83,7 +83,7 @@ int serve_command(const Words& words) {
         return report_errors({about(parsed.files.front(), "to name a file, write --config FILE")});
     const Result<Config> config = load_config(file_of(parsed, "config"));
     if (!config) return report_errors(config.errors());
-    if (parsed.options.count("node") == 0)
+    if (!parsed.has("node"))
         return report_errors({about("--node", "say which server to run, as in --node 1")});
     const Result<NodeSet> self = servers_named({text_of(parsed, "node")}, config.value());
     if (!self) return report_errors(self.errors());

@@ -3,6 +3,7 @@
 
 #include <fmt/ranges.h>
 #include <yaml-cpp/yaml.h>
+#include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -21,30 +22,12 @@ namespace {
 
 using Value = const YAML::Node&;
 
-// The library reads UTF-16 and UTF-32 by itself, but its places then don't fit the bytes.
-bool is_wide(std::string_view text) {
-    return text.substr(0, 4).find('\0') != std::string_view::npos;
-}
-
-// Removes a byte order mark, and ends all lines with a newline alone.
-std::string plain(std::string_view text) {
-    if (is_wide(text)) return std::string(text);
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
-    std::string result;
-    for (std::size_t i = 0; i < text.size(); ++i)
-        if (text.substr(i, 2) != "\r\n") result += text[i] == '\r' ? '\n' : text[i];
-    return result;
-}
-
 // Returns a remark on a character of the line that looks right and isn't, or an empty text.
 std::string_view lookalike_in(std::string_view line) {
     line = line.substr(0, line.find(" #"));
-    const auto has = [line](std::string_view part) {
-        return line.find(part) != std::string_view::npos;
-    };
-    if (has("“") || has("”") || has("‘") || has("’"))
+    if (has_any(line, {"“", "”", "‘", "’"}))
         return "has smart quotes, but YAML needs straight ones";
-    if (has("\u00A0")) return "has a no-break space, but YAML needs a plain one";
+    if (contains(line, "\u00A0")) return "has a no-break space, but YAML needs a plain one";
     if (line.find('\t') < line.find_first_not_of(" \t-"))
         return "is indented with a tab, but YAML needs spaces";
     return "";
@@ -52,8 +35,9 @@ std::string_view lookalike_in(std::string_view line) {
 
 class ConfigReader {
   public:
-    ConfigReader(const std::string& text, const std::string& file)
-        : text_(plain(text)), file_(file) {}
+    ConfigReader(std::string_view text, const std::string& file) : text_(text), file_(file) {
+        boost::replace_all(text_, "\r\n", "\n");
+    }
 
     Result<Config> read() {
         try {
@@ -274,7 +258,7 @@ class ConfigReader {
 
     // Lines count from 0.
     std::string_view line_at(int line) const {
-        if (line < 0 || is_wide(text_)) return {};
+        if (line < 0) return {};
         std::string_view rest = text_;
         for (int i = 0; i < line; ++i) rest.remove_prefix(rest.find('\n') + 1);
         return rest.substr(0, rest.find('\n'));
@@ -285,8 +269,7 @@ class ConfigReader {
         const int line = std::max(mark.line, 0);
         const std::string_view source = line_at(line);
         const auto bytes = static_cast<std::size_t>(std::max(mark.column, 0));
-        const std::size_t column =
-            is_wide(text_) ? bytes : count_characters(source.substr(0, bytes));
+        const std::size_t column = count_characters(source.substr(0, bytes));
         const Place place{file_, line + 1, static_cast<int>(column) + 1};
         if (!errors_.empty() && errors_.back().place.line == place.line &&
             errors_.back().place.column == place.column)
@@ -311,11 +294,12 @@ std::uint64_t Config::id() const {
 }
 
 Result<Config> parse_config(const std::string& text, const std::string& file) {
-    return ConfigReader(text, file).read();
+    const Result<std::string_view> plain = plain_text_in(text, file);
+    return plain ? ConfigReader(plain.value(), file).read() : plain.errors();
 }
 
 Result<Config> load_config(const std::string& file) {
-    const Result<Bytes> bytes = tools::read_file(file);
+    const Result<Bytes> bytes = tools::read_input(file);
     if (!bytes) return bytes.errors();
     return parse_config(std::string(as_text(bytes.value())), file);
 }

@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <boost/algorithm/string/case_conv.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -14,17 +13,13 @@
 #include <string_view>
 
 #include "scenarios/language/quantity.hpp"
+#include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "tools/server/net/address.hpp"
 
 namespace whitewater::server {
 
 namespace {
-
-std::string_view trimmed(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
-    return text.substr(0, text.find_last_not_of(" \t") + 1);
-}
 
 struct Amount {
     std::string number;
@@ -52,7 +47,7 @@ std::uint64_t bytes_in(std::string_view unit) {
 
 scenarios::Quantity<std::uint64_t> read_bytes(std::string_view text) {
     const auto [number, name] = split(text);
-    const std::uint64_t unit = bytes_in(boost::to_lower_copy(name));
+    const std::uint64_t unit = bytes_in(in_lower_case(name));
     const std::size_t point = number.find('.');
     const std::string digits = point == std::string::npos ? "0" : number.substr(point + 1);
     const auto whole = scenarios::read_count(number.substr(0, point)).value;
@@ -83,18 +78,18 @@ scenarios::Quantity<std::uint64_t> read_number(std::string_view text) {
 }
 
 bool is_on(std::string_view text) {
-    const std::string word = boost::to_lower_copy(std::string(text));
+    const std::string word = in_lower_case(text);
     return word == "on" || word == "true" || word == "yes";
 }
 
 bool is_off(std::string_view text) {
-    const std::string word = boost::to_lower_copy(std::string(text));
+    const std::string word = in_lower_case(text);
     return word == "off" || word == "false" || word == "no" || word == "none" || word == "0";
 }
 
 Endpoint read_url(std::string_view text) {
     text = trimmed(text);
-    const std::string lower = boost::to_lower_copy(std::string(text));
+    const std::string lower = in_lower_case(text);
     Scheme scheme = Scheme::none;
     if (lower.starts_with("http://")) scheme = Scheme::http;
     if (lower.starts_with("https://")) scheme = Scheme::https;

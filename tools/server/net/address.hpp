@@ -1,12 +1,13 @@
 // The host and port of a server.
 #pragma once
 
-#include <charconv>
 #include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+
+#include "sim/base/text.hpp"
 
 namespace whitewater::server {
 
@@ -25,11 +26,9 @@ inline std::optional<Address> parse_address(std::string_view text) {
     if (is_bracketed) host = host.substr(1, host.size() - 2);
     if (host.empty() || host.find_first_of(is_bracketed ? "[]/ " : "[]/ :") != std::string::npos)
         return std::nullopt;
-    Address address{std::string(host)};
-    const char* const end = text.data() + text.size();
-    const auto [rest, error] = std::from_chars(text.data() + colon + 1, end, address.port);
-    if (error != std::errc() || rest != end || address.port == 0) return std::nullopt;
-    return address;
+    const std::uint16_t port = whole_number<std::uint16_t>(text.substr(colon + 1)).value_or(0);
+    if (port == 0) return std::nullopt;
+    return Address{std::string(host), port};
 }
 
 inline std::string to_text(const Address& address) {

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -16,14 +15,12 @@
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"
-#include "tools/importers/histories/field_finder.hpp"
-#include "tools/importers/histories/records.hpp"
+#include "tools/importers/histories/formats.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
 #include "tools/whitewater/check/server_logs/judge.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
-#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -32,20 +29,13 @@ namespace {
 
 // Recognizes files that have nothing to check.
 
-// Returns true if the text has only white space, after any byte order mark.
-bool is_blank_text(std::string_view text) {
-    text = linearizability::without_byte_order_mark(text);
-    return text.find_first_not_of(" \t\r\n") == std::string_view::npos;
-}
-
 // Returns true for a history that has its frame, but no operation: an empty list, comments of EDN,
 // the `null` that Go writes for an empty list, or only the header of a table.
 // The user then hears that it has no operations, and not that its format is unknown.
 bool is_history_without_operations(std::string_view text,
                                    const linearizability::Renamings& renamings) {
     constexpr std::size_t longest_frame = 10'000;
-    if (text.size() > longest_frame || is_blank_text(text)) return false;
-    text = linearizability::without_byte_order_mark(text);
+    if (text.size() > longest_frame || trimmed(text).empty()) return false;
     // The reader of tables knows a header only if its line has an end.
     if (text.find('\n') == std::string_view::npos &&
         linearizability::is_csv_history(std::string(text) + '\n', renamings))
@@ -57,7 +47,7 @@ bool is_history_without_operations(std::string_view text,
         const bool is_comment = line.starts_with("; ") || line.starts_with(";; ");
         if (!is_comment) content += line;
     }
-    std::erase_if(content, [](char character) { return is_blank_text({&character, 1}); });
+    std::erase_if(content, linearizability::is_space);
     // `content` is empty if the file has only comments, because a blank file has returned above.
     return content.empty() || content == "[]" || content == "()" || content == "null";
 }
@@ -65,8 +55,7 @@ bool is_history_without_operations(std::string_view text,
 // Returns true if the file's name has this extension, as a.trace and a.trace.gz have ".trace".
 bool has_extension(const std::string& file, std::string_view extension) {
     const std::string name = std::filesystem::path(file).filename().string() + '.';
-    return linearizability::in_lower_case(name).find(std::string(extension) + '.') !=
-           std::string::npos;
+    return contains(in_lower_case(name), std::string(extension) + '.');
 }
 
 // A blank file has only its name to tell its format. This returns a history without operations if
@@ -104,14 +93,11 @@ bool has_operation(std::string_view text) {
 
 // Returns true for names such as history.edn, n1.log.2, run.jsonl.xz, or stdout.
 bool is_named_like_a_recording(const std::string& file) {
-    constexpr std::array<std::string_view, 8> endings = {".edn", ".json", ".jsonl", ".ndjson",
-                                                         ".log", ".txt",  ".out",   ".trace"};
     const std::string name = std::filesystem::path(file).filename().string() + '.';
     if (name == "results.edn.") return false;
     return name.find('.') + 1 == name.size() ||
-           std::any_of(endings.begin(), endings.end(), [&name](std::string_view ending) {
-               return name.find(std::string(ending) + '.') != std::string::npos;
-           });
+           has_any(name, {".edn.", ".json.", ".jsonl.", ".ndjson.", ".log.", ".txt.", ".out.",
+                          ".trace."});
 }
 
 // Returns true if a file in a named folder should be checked. A folder also holds settings,
@@ -120,13 +106,20 @@ bool is_named_like_a_recording(const std::string& file) {
 bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
                        const linearizability::Renamings& renamings) {
     if (!bytes) return is_named_like_a_recording(file);
+    // A history may be compressed or in another encoding. But the files of a storage engine are
+    // binary, too, and they often have no extension, or end in .log.
+    const std::string ending = std::filesystem::path(file).extension();
+    const bool may_be_anything = ending.empty() || ending == ".log" || ending == ".txt";
+    if (is_foreign_data(bytes.value()) && !may_be_anything &&
+        (is_named_like_a_recording(file) || has_extension(file, ".csv")))
+        return true;
     const std::string_view text = as_text(bytes.value());
-    if (text.find_first_not_of(" \t\r\n") == std::string_view::npos) return false;
+    if (trimmed(text).empty()) return false;
     if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
         is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
         return true;
     return ((has_call(text) || has_operation(text)) && is_named_like_a_recording(file)) ||
-           linearizability::read_renamed_logs({{text, file}}, std::nullopt, renamings);
+           linearizability::read_logs({{text, file}}, std::nullopt, renamings);
 }
 
 // Returns true for a log whose "INFO" or "[10:00]" only looks like the beginning of a history.
@@ -140,7 +133,6 @@ bool only_resembles_history(std::string_view text) {
 const char* advice_for(std::string_view text) {
     const std::string_view line = text.substr(0, text.find('\n'));
     const auto has_several = [line](char c) { return std::count(line.begin(), line.end(), c) > 1; };
-    if (text.find('\0') != std::string_view::npos) return "binary data; export it as text";
     if (has_several('='))
         return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
                "must be JSON or CSV";
@@ -157,6 +149,7 @@ const char* advice_for(std::string_view text) {
 // as after a title, the error says which lines to remove.
 Diagnostic unknown_file(std::string_view text, const std::string& file) {
     constexpr int max_lines = 20;
+    if (const auto plain = plain_text_in(text, file); !plain) return plain.errors().front();
     // Take the advice first, because the loop removes lines from `text`.
     const std::string advice = advice_for(text);
     for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
@@ -306,7 +299,9 @@ class InputsReader {
     // those of an etcd report, are only collected here, and finish() reads them.
     void take(Bytes bytes, const std::string& file) {
         inputs_.files.push_back(file);
-        if (!format_ && is_blank_text(as_text(bytes))) {
+        if (is_foreign_data(bytes))
+            return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
+        if (!format_ && trimmed(as_text(bytes)).empty()) {
             if (has_extension(file, ".trace")) return take_trace({}, file);
             // A blank file may be an empty history or the log of a silent server. That depends on
             // the other files, so take_blank_files() decides later.
@@ -350,7 +345,7 @@ class InputsReader {
     }
 
     void take_history(const std::vector<NamedText>& files) {
-        Result<Log> log = linearizability::read_renamed_logs(files, format_, options_.renamings);
+        Result<Log> log = linearizability::read_logs(files, format_, options_.renamings);
         if (!is_ok_else_report(log)) return;
         if (has_unknown_order(log.value()))
             inputs_.errors.push_back(about(log.value().file,

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "scenarios/language/quantity.hpp"
-#include "tools/importers/server_logs/names.hpp"
+#include "tools/importers/server_logs/lines.hpp"
 #include "tools/whitewater/check/histories/history.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/inputs.hpp"
@@ -19,11 +19,9 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
@@ -101,7 +99,7 @@ Result<linearizability::Renamings> renamings_given(const Parsed& parsed) {
     if (!parsed.has("field")) return renamings;
     for (const std::string& list : parsed.options["field"].as<std::vector<std::string>>()) {
         for (const std::string& pair : split_at_each(list, ',')) {
-            const std::string ours = linearizability::in_lower_case(pair.substr(0, pair.find('=')));
+            const std::string ours = in_lower_case(pair.substr(0, pair.find('=')));
             const bool is_known = fields.find(' ' + ours + ' ') != std::string_view::npos ||
                                   linearizability::is_known_operation(ours) ||
                                   server_event_named(ours);

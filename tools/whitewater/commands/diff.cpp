@@ -8,11 +8,9 @@
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
@@ -55,7 +53,7 @@ int diff_command(const Words& words) {
     if (!a) return exit_code(scenarios::Verdict::usage);
     const Comparison comparison = compare(a.value(), b.value());
     const int code = comparison.differences.empty() ? 0 : differ_code;
-    if (parsed.options.count("quiet") != 0) return code;
+    if (parsed.has("quiet")) return code;
     if (options.width == 0) options.wrap = terminal_width();
     options.name_a = parsed.files[0];
     options.name_b = parsed.files[1];

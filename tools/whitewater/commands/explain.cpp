@@ -121,7 +121,7 @@ int explain_command(const std::vector<std::string>& words) {
                     "For a scenario step such as crash, it prints the syntax and examples. Without "
                     "WORD, it lists the topics or, if the output is piped, all words.\n",
                     /*needs_file=*/false};
-    boost::program_options::options_description options("options");
+    po::options_description options("options");
     options.add_options()("all", "list all words, one per line");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;
     if (parsed.has("all")) {

@@ -10,7 +10,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
 using scenarios::Scenario;
 
 namespace {

@@ -12,8 +12,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
-
 namespace {
 
 // Returns the canonical form of a file's text.
@@ -55,16 +53,16 @@ int format_command(const Words& words) {
         }
         const bool is_unchanged = result.value() == text.value();
         all_canonical = all_canonical && is_unchanged;
-        if (parsed.options.count("check") != 0) {
+        if (parsed.has("check")) {
             if (!is_unchanged) print_out("{}\n", file.name);
-        } else if (parsed.options.count("in-place") == 0) {
+        } else if (!parsed.has("in-place")) {
             print_lines(result.value());
         } else if (!is_unchanged) {
             write_file(file.path, result.value());
         }
     }
     if (!errors.empty()) return report_errors(errors);
-    const bool is_check = parsed.options.count("check") != 0;
+    const bool is_check = parsed.has("check");
     return is_check && !all_canonical ? exit_code(scenarios::Verdict::expectation) : 0;
 }
 

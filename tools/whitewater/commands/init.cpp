@@ -17,7 +17,6 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
-namespace po = boost::program_options;
 
 namespace {
 
@@ -139,9 +138,9 @@ void print_next_steps(const init::NewProject& project) {
 int init_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
-        "language", po::value<std::string>()->value_name("NAME"),
+        "language", text_value("NAME"),
         "write the adapter skeleton in this language, such as go, rust, jvm, c, c++, or python");
-    options.add_options()("kind", po::value<std::string>()->value_name("KIND"),
+    options.add_options()("kind", text_value("KIND"),
                           "choose the Go skeleton: steps for a sans-I/O Raft without goroutines, "
                           "or server for an end-to-end test");
     options.add_options()(

@@ -17,8 +17,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
-
 namespace {
 
 // Returns the first mistake in the options, or nullopt. --name becomes the name of a folder in the

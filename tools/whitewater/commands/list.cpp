@@ -19,10 +19,8 @@ std::string first_sentence(const scenarios::Scenario& scenario) {
     const std::string text = fmt::format("{}", fmt::join(scenario.source.lines, "\n"));
     std::string comment = field_of_comment(text, "Bug");
     if (!comment.empty()) return comment + ".";
-    for (const std::string& line : scenario.source.lines) {
-        if (!line.starts_with("# ")) break;
-        comment += line.substr(comment.empty() ? 2 : 1);
-    }
+    std::string_view rest = text;
+    comment = take_comment(rest);
     const std::size_t end = comment.find(". ");
     return end == std::string::npos ? comment : comment.substr(0, end + 1);
 }
@@ -50,7 +48,7 @@ int list_command(const std::vector<std::string>& words) {
                     "examples to copy, or @upstream for bugs found in Raft libraries.\n" +
                         std::string(about_names),
                     /*needs_file=*/false};
-    boost::program_options::options_description options("options");
+    po::options_description options("options");
     options.add_options()(
         "rafts", "list the bundled adapters for --raft, with their libraries and versions");
     if (const auto code = parse_words(words, options, help, parsed)) return *code;

@@ -13,7 +13,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
 using scenarios::Verdict;
 
 namespace {
@@ -137,7 +136,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
 int merge_command(const std::vector<std::string>& words) {
     po::options_description options("options");
     options.add_options()(
-        "html", po::value<std::string>()->value_name("FILE"),
+        "html", text_value("FILE"),
         "write the HTML report to this file (default: whitewater-out/index.html)");
     add_digest_options(options);
     Parsed parsed;

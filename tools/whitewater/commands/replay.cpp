@@ -20,8 +20,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
-
 namespace {
 
 po::options_description replay_options() {

@@ -11,8 +11,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
-
 namespace {
 
 po::options_description run_options() {

@@ -10,19 +10,16 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
-#include "tools/whitewater/traces/event_filter_options.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
 po::options_description show_options() {
     po::options_description options("options");
     add_filter_options(options);
-    options.add_options()("to", po::value<std::string>()->value_name("TIME"), "same as --until");
+    options.add_options()("to", text_value("TIME"), "same as --until");
     add_width_option(options);
     return options;
 }

@@ -16,7 +16,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
 using scenarios::Shrunk;
 using scenarios::Verdict;
 
@@ -122,7 +121,7 @@ class Shrink {
 
 po::options_description shrink_options() {
     po::options_description options("options");
-    options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
+    options.add_options()("output,o", text_value("FILE"),
                           "write the scenario to this file (default: standard output)");
     add_seed_options(options);
     add_project_options(options);

@@ -10,7 +10,6 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
-namespace po = boost::program_options;
 
 namespace {
 

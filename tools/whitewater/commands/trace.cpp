@@ -20,12 +20,9 @@
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
-#include "tools/whitewater/traces/event_filter_options.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
@@ -54,9 +51,9 @@ struct TraceCommandOptions {
 
 po::options_description trace_options() {
     po::options_description options("options");
-    options.add_options()("to", po::value<std::string>()->value_name("FORMAT"),
+    options.add_options()("to", text_value("FORMAT"),
                           "convert to jsonl, binary, shiviz, perfetto, history, or mermaid")(
-        "output,o", po::value<std::string>()->value_name("FILE"),
+        "output,o", text_value("FILE"),
         "write to this file (default, or if it is -: standard output)");
     add_limit_option(options, scenarios::MermaidSize().most_lines,
                      "draw at most this many arrows and notes (mermaid only)");

@@ -20,7 +20,6 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
-namespace po = boost::program_options;
 
 namespace {
 
@@ -91,9 +90,8 @@ Result<MergedTrace> merge_files(const Words& names) {
 
 int trace_merge_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()(
-        "output,o", po::value<std::string>()->default_value("cluster.trace")->value_name("FILE"),
-        "write the trace to this file");
+    options.add_options()("output,o", text_value("FILE")->default_value("cluster.trace"),
+                          "write the trace to this file");
     const Help help{
         "usage: whitewater trace merge FOLDER|JOURNAL... [-o FILE]",
         "Merges the journals of real servers into one trace, for 'check', 'show', and 'view'. "

@@ -15,11 +15,9 @@
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/traces/explanation_text.hpp"
-#include "tools/whitewater/traces/trace_of_folder.hpp"
+#include "tools/whitewater/traces/trace_options.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
@@ -94,7 +92,7 @@ int view_run(Parsed parsed) {
 
 int view_command(const Words& words) {
     po::options_description options("options");
-    options.add_options()("output,o", po::value<std::string>()->value_name("FILE"),
+    options.add_options()("output,o", text_value("FILE"),
                           "write the replay page to this file; for a trace, - means standard "
                           "output (default: FILE with the extension .html, or whitewater.html)")(
         "seed", text_value("N"),

@@ -141,19 +141,6 @@ constexpr std::array<std::string_view, 5> kind_names = {"harm", "hazard", "other
                                                         "known"};
 constexpr std::array<std::string_view, 3> state_names = {"passed", "failed", "unfinished"};
 
-// Returns the text as HTML of about `max_bytes` bytes. REQUIRES: it is printable.
-std::string markup_of(std::string_view text, std::size_t max_bytes) {
-    std::string html;
-    for (const char c : text) {
-        if (html.size() >= max_bytes && starts_character(c)) return html + " […]";
-        if (c == '<' || c == '>' || c == '&' || c == '"')
-            html += fmt::format("&#{};", static_cast<int>(c));
-        else
-            html += c;
-    }
-    return html;
-}
-
 std::string html_of(std::string_view text, std::size_t max_bytes = longest_sentence) {
     return markup_of(printable(text), max_bytes);
 }

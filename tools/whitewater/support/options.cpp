@@ -19,8 +19,6 @@
 
 namespace whitewater::tools {
 
-namespace po = boost::program_options;
-
 namespace {
 
 // A command with more options than this shows only the everyday ones.
@@ -38,8 +36,7 @@ std::string_view before_first(std::string_view mark, std::string_view text) {
 
 // Returns the text of -h, which fits on a screen: the first sentence of `about`, and the first
 // clause about each option. A command with many options shows only the everyday ones.
-std::string short_help(std::string_view about,
-                       const boost::program_options::options_description& options) {
+std::string short_help(std::string_view about, const po::options_description& options) {
     const std::string sentence(before_first(". ", before_first(".\n", about)));
     std::string text = wrapped_lines(sentence + ".\n\n", short_help_width, 0);
     for (const auto& option : options.options()) {
@@ -91,14 +88,14 @@ std::optional<int> parse_words(const Words& words, const po::options_description
         print_lines(fmt::format("{}\n\n{}", help.usage, short_help(help.about, options)));
         return 0;
     }
-    if (parsed.options.count("help") != 0) {
+    if (parsed.has("help")) {
         std::ostringstream list;
         list << all;
         print_lines(
             fmt::format("{}\n\n{}\n{}", help.usage, wrapped_lines(help.about, 80, 0), list.str()));
         return 0;
     }
-    if (parsed.options.count("file") != 0) parsed.files = parsed.options["file"].as<Words>();
+    if (parsed.has("file")) parsed.files = parsed.options["file"].as<Words>();
     if (parsed.files.empty() && help.needs_file) {
         print_err("whitewater: name at least one file{}\n",
                   parsed.has("seed") ? hint_for_option("--swarm", all) : "");
@@ -109,13 +106,13 @@ std::optional<int> parse_words(const Words& words, const po::options_description
 }
 
 void add_fail_on_option(po::options_description& options) {
-    options.add_options()("fail-on", po::value<std::string>()->value_name("KIND"),
+    options.add_options()("fail-on", text_value("KIND"),
                           "fail on findings of this severity or worse: hazard or advice (default: "
                           "advice for Whitewater's own Raft, hazard for any other)");
 }
 
 std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Diagnostic>& errors) {
-    if (parsed.options.count("fail-on") == 0) return std::nullopt;
+    if (!parsed.has("fail-on")) return std::nullopt;
     const std::optional<raft::Gravity> lightest = raft::gravity_named(text_of(parsed, "fail-on"));
     if (lightest > raft::Gravity::harm) return lightest;
     errors.push_back(about("--fail-on", "write advice or hazard"));
@@ -123,25 +120,23 @@ std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Dia
 }
 
 void add_width_option(po::options_description& options) {
-    options.add_options()("width", po::value<std::string>()->default_value("0")->value_name("N"),
+    options.add_options()("width", text_value("N")->default_value("0"),
                           "truncate lines to this many characters (0: don't; on a terminal, wrap)");
 }
 
 void add_limit_option(po::options_description& options, std::size_t by_default,
                       const char* purpose) {
-    options.add_options()(
-        "limit",
-        po::value<std::string>()->default_value(std::to_string(by_default))->value_name("N"),
-        purpose)("most", po::value<std::string>()->value_name("N"), "same as --limit");
+    options.add_options()("limit", text_value("N")->default_value(std::to_string(by_default)),
+                          purpose)("most", text_value("N"), "same as --limit");
 }
 
 std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors) {
-    const bool is_alias = parsed.options.count("most") != 0 && parsed.options["limit"].defaulted();
+    const bool is_alias = parsed.has("most") && parsed.options["limit"].defaulted();
     return count_of(parsed, is_alias ? "most" : "limit", errors).value_or(0);
 }
 
 std::string text_of(const Parsed& parsed, const char* option) {
-    return parsed.options.count(option) == 0 ? "" : parsed.options[option].as<std::string>();
+    return !parsed.has(option) ? "" : parsed.options[option].as<std::string>();
 }
 
 std::optional<std::uint64_t> count_of(const Parsed& parsed, const char* option,

@@ -14,12 +14,14 @@
 
 namespace whitewater::tools {
 
+namespace po = boost::program_options;
+
 // The parsed words of one subcommand.
 struct Parsed {
     // Returns true if the option was given, or has a default.
     bool has(const char* option) const { return options.count(option) != 0; }
 
-    boost::program_options::variables_map options;
+    po::variables_map options;
     Words files;
 };
 
@@ -31,25 +33,24 @@ struct Help {
 
 // Parses the words into `parsed` and returns nullopt. If they ask for help or are wrong, prints the
 // help or the error and returns the exit code.
-std::optional<int> parse_words(const Words& words,
-                               const boost::program_options::options_description& options,
+std::optional<int> parse_words(const Words& words, const po::options_description& options,
                                const Help& help, Parsed& parsed);
 
 // Describes the value of an option as a text, which the help calls `name`.
-inline boost::program_options::typed_value<std::string>* text_value(const char* name) {
-    return boost::program_options::value<std::string>()->value_name(name);
+inline po::typed_value<std::string>* text_value(const char* name) {
+    return po::value<std::string>()->value_name(name);
 }
 
 // Adds --fail-on.
-void add_fail_on_option(boost::program_options::options_description& options);
+void add_fail_on_option(po::options_description& options);
 // Returns its value, or nullopt if it isn't given. Adds an error if it is wrong.
 std::optional<raft::Gravity> fail_on_given(const Parsed& parsed, std::vector<Diagnostic>& errors);
 
 // Adds --width, with the default 0.
-void add_width_option(boost::program_options::options_description& options);
+void add_width_option(po::options_description& options);
 
 // Adds --limit, with `purpose` as its help text, and its alias --most.
-void add_limit_option(boost::program_options::options_description& options, std::size_t by_default,
+void add_limit_option(po::options_description& options, std::size_t by_default,
                       const char* purpose);
 // Returns the value of --limit or --most. If it is not a number, adds an error and returns 0.
 std::size_t limit_of(const Parsed& parsed, std::vector<Diagnostic>& errors);

@@ -7,11 +7,11 @@
 #include <optional>
 #include <system_error>
 
-#include "kv/linearizability/recorded/log.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "sim/trace/files/binary.hpp"
 #include "sim/trace/files/file.hpp"
-#include "tools/whitewater/support/input.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 
 namespace whitewater::tools {
@@ -114,8 +114,7 @@ namespace {
 // A user's own page may have the same title, but hardly the same content security policy.
 bool holds_replay_page(std::string_view text) {
     const std::string_view head = text.substr(0, 2'000);
-    return head.find("<title>Whitewater</title>") != std::string_view::npos &&
-           head.find("default-src 'none'") != std::string_view::npos;
+    return contains(head, "<title>Whitewater</title>") && contains(head, "default-src 'none'");
 }
 
 // Markdown with only headings parses as a scenario with only comments, so this requires a step.
@@ -129,7 +128,7 @@ bool holds_scenario(std::string_view text, const std::string& name) {
 bool holds_history(std::string_view text, const std::string& name) {
     if (name.ends_with(".edn") || name.ends_with(".jsonl"))
         return linearizability::detect_format(text).has_value();
-    const Result<linearizability::Log> log = linearizability::read_log_in_place(text, name);
+    const Result<linearizability::Log> log = linearizability::read_logs({{text, name}});
     return log && !log.value().operations.empty();
 }
 

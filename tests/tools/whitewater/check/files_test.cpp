@@ -7,7 +7,7 @@
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/trace/deflate/deflate.hpp"
 #include "tests/tools/whitewater/check/checked.hpp"
-#include "tools/whitewater/support/input.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools::files_test {
 namespace {
@@ -90,7 +90,7 @@ CommandResult folder_with(const std::string& name, const std::string& text,
 
 TEST(SavedHistory, IsNotSkippedInAFolderBecauseItCannotBeRead) {
     EXPECT_TRUE(ends_with(folder_with("b.edn", "Run 2\n" + edn_read("2")), 2, {"before line 2"}));
-    EXPECT_TRUE(ends_with(folder_with("b.edn.xz", "\xFD\x37zXZ"), 2, {"compressed with xz"}));
+    EXPECT_TRUE(ends_with(folder_with("b.edn.xz", "\xFD\x37zXZ"), 2, {"unpack it"}));
     EXPECT_TRUE(ends_with(folder_with("n1.log", R"({"node":1,"evt":"leader","term":1})"), 2));
     EXPECT_TRUE(ends_with(folder_with("test.clj", "(def r {:type :invoke})"), 0, {"skipped 1"}));
 }
@@ -130,22 +130,42 @@ std::string replaced_all(const std::string& text, char old, const std::string& o
     return result;
 }
 
+// Returns ASCII text in little-endian UTF-16, without a byte order mark.
+std::string widened(const std::string& text) {
+    std::string wide;
+    for (const char c : text) wide += {c, '\0'};
+    return wide;
+}
+
 TEST(SavedHistory, GivesTheSameResultAsOtherProgramsSaveIt) {
     for (const std::string& text : {put_and_get("", ""), edn_write("1") + edn_read("2"),
                                     std::string("0 :invoke :read nil\n0 :ok :read 2\n")}) {
-        std::string little;
-        for (const char c : text) little += {c, '\0'};
+        const std::string little = widened(text);
         const std::string big = '\0' + little.substr(0, little.size() - 1);
         const std::string mark = "\xEF\xBB\xBF";
         const std::string expected = checked(text).out;
         for (const std::string& variant :
              {mark + text, replaced_all(text, '\n', "\r\n"), replaced_all(text, '\n', "\r"),
-              replaced_all(text, '\n', "\n" + mark), "\xFF\xFE" + little, little, "\xFE\xFF" + big,
-              big, text + std::string(9, '\0'), text.substr(0, text.size() - 1)})
+              replaced_all(text, '\n', "\n" + mark), "\xFF\xFE" + little, "\xFE\xFF" + big,
+              gzipped("\xFF\xFE" + little), text + std::string(9, '\0'),
+              text.substr(0, text.size() - 1)})
             EXPECT_EQ(checked(variant).out, expected) << printable(variant);
     }
     EXPECT_TRUE(ends_with(checked(replaced_all(put_and_get("", ""), '{', "{\n  ")), 3));
     EXPECT_TRUE(ends_with(checked('[' + replaced_all(put_and_get("", ""), '\n', ",") + ']'), 3));
+}
+
+TEST(SavedHistory, IsRefusedInAnotherEncodingWithThePlace) {
+    const std::string wide = widened(edn_write("1"));
+    EXPECT_TRUE(ends_with(checked(wide), 2, {":1: this file is not UTF-8 text: byte 2 is 0x00"}));
+    EXPECT_TRUE(ends_with(folder_with("b.edn", wide), 2, {"b.edn:1:", "save it as UTF-8"}));
+    const std::string half_a_pair = std::string("\x00\xD8", 2) + wide;
+    EXPECT_TRUE(ends_with(checked("\xFF\xFE" + wide + half_a_pair), 2, {":3:", "like UTF-16"}));
+    for (const std::string& latin :
+         {edn_write("1") + edn_read("\"\xE9\""), put_and_get("", ",\"v\":\"\xE9\""),
+          std::string("0 :invoke :read nil\n0 :ok :read nil\n0 :invoke :read nil\n"
+                      "0 :ok :read \"\xE9\"\n")})
+        EXPECT_TRUE(ends_with(checked(latin), 2, {":4:", "not UTF-8 text"})) << printable(latin);
 }
 
 TEST(SavedHistory, HasAnErrorThatNamesWhatAnEditorChanged) {

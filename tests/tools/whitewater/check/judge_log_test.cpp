@@ -1,12 +1,12 @@
 // Checks of recorded histories: the model, the verdict, and errors.
 #include "tools/whitewater/check/histories/judge_log.hpp"
+#include "tests/tools/importers/read_log.hpp"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 #include "tools/whitewater/check/histories/history.hpp"
-#include "tools/whitewater/check/histories/initial_value.hpp"
 
 namespace whitewater::tools::judge_log_test {
 namespace {

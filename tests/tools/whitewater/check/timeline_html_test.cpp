@@ -21,7 +21,7 @@ TEST(TimelinePage, StaysBelowAMegabyteAndNeedsNoNetwork) {
     EXPECT_GT(page.size(), 100'000U);
     EXPECT_EQ(page.find("<script"), std::string::npos);
     EXPECT_EQ(page.find("http"), std::string::npos);
-    EXPECT_NE(page.find("&lt;script&gt;alert(&quot;&amp;&quot;)"), std::string::npos);
+    EXPECT_NE(page.find("&#60;script&#62;alert(&#34;&#38;&#34;)"), std::string::npos);
     EXPECT_NE(page.find("prefers-color-scheme: dark"), std::string::npos);
     EXPECT_NE(page.find("1500 of 20000 operations<"), std::string::npos);
 }
@@ -33,10 +33,10 @@ TEST(TimelinePage, ShowsTheWrongAnswerInTheConflictAndAmongAllOperations) {
                      {"c1", "put x \"5\"", 1, 2, Bar::Part::core},
                      {"c2", "get x = \"3\"", 3, 4, Bar::Part::culprit}};
     const std::string page = to_html(timeline);
-    const std::string answer = "><title>c2 get x = &quot;3&quot;</title>";
+    const std::string answer = "><title>c2 get x = &#34;3&#34;</title>";
     EXPECT_NE(page.find("class=\"bar culprit\"" + answer), std::string::npos);
     EXPECT_NE(page.find("id=\"culprit\"" + answer), std::string::npos);
-    EXPECT_NE(page.find("nothing wrote &quot;3&quot; after that"), std::string::npos);
+    EXPECT_NE(page.find("nothing wrote &#34;3&#34; after that"), std::string::npos);
     EXPECT_NE(page.find("class=\"bar open\""), std::string::npos);
 }
 

@@ -12,7 +12,6 @@
 #include "tests/support/transcript.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
-#include "tools/whitewater/traces/diff/names.hpp"
 
 namespace whitewater::tools::diff_test {
 namespace {

@@ -9,6 +9,7 @@
 #include "kv/cluster/observers/offline.hpp"
 #include "kv/cluster/observers/trace_words.hpp"
 #include "kv/linearizability/checker.hpp"
+#include "tests/tools/importers/read_log.hpp"
 #include "tests/tools/whitewater/support.hpp"
 #include "tests/tools/whitewater/traces/trace_builder.hpp"
 #include "tools/importers/histories/store_history.hpp"

@@ -7,13 +7,13 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <charconv>
 #include <chrono>
 #include <cstdlib>
 #include <fstream>
 #include <map>
 
 #include "sim/base/hash.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
@@ -26,14 +26,11 @@ namespace fs = std::filesystem;
 namespace {
 
 std::uintmax_t limit_of_cache() {
-    std::uint32_t mebibytes = 1'024;
-    const char* const variable = std::getenv("WHITEWATER_CACHE_MIB");
-    const std::string_view text = variable == nullptr ? "" : variable;
-    if (text.find_first_not_of("0123456789") == std::string_view::npos)
-        std::from_chars(text.data(), text.data() + text.size(), mebibytes);
-    else
+    const char* const text = std::getenv("WHITEWATER_CACHE_MIB");
+    const auto mebibytes = whole_number<std::uint32_t>(text == nullptr ? "" : text);
+    if (!mebibytes && text != nullptr && *text != '\0')
         print_err("warning: ignoring WHITEWATER_CACHE_MIB, which must be a number such as 1024\n");
-    return std::uintmax_t{mebibytes} << 20U;
+    return std::uintmax_t{mebibytes.value_or(1'024)} << 20U;
 }
 
 // Returns true for a finished build. Returns false for a lock, and for a builder's own folder such

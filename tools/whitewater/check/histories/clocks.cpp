@@ -1,5 +1,5 @@
 // Compares the times of a history with each other: their digits, their sizes, and their zones.
-#include "tools/whitewater/check/histories/clocks.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 
 #include <fmt/format.h>
 
@@ -64,10 +64,8 @@ void for_each_time(const Log& log, const auto& visit) {
 
 // Returns "1.77262E+12 in line 2".
 std::string quoted_time(const Log& log, const LoggedTime& time) {
-    const Place place = log.place_of(time.line);
     const std::string text = time.text.empty() ? fmt::to_string(time.value) : printable(time.text);
-    const std::string file = log.parts.empty() ? "" : " of " + place.file;
-    return fmt::format("{} in line {}{}", text, place.line, file);
+    return fmt::format("{} in {}", text, log.line_text(time.line));
 }
 
 linearizability::Omission doubt_about_time(const Log& log, const LoggedTime& time,

@@ -1,5 +1,5 @@
 // Judges a history again with each other reading of its values, and compares the verdicts.
-#include "tools/whitewater/check/histories/guesses.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 
 #include <fmt/format.h>
 
@@ -13,7 +13,6 @@
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/text.hpp"
 #include "tools/importers/histories/field_finder.hpp"
-#include "tools/whitewater/check/histories/replies.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {

@@ -17,14 +17,10 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/check/histories/clocks.hpp"
-#include "tools/whitewater/check/histories/guesses.hpp"
-#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/importers/histories/formats.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
-#include "tools/whitewater/check/histories/reading_report.hpp"
-#include "tools/whitewater/check/histories/replies.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
-#include "tools/whitewater/check/histories/unknown_fields.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -100,12 +96,10 @@ std::string lines_of_operations(const Log& log, const std::vector<std::size_t>& 
     std::string lines;
     for (const std::size_t index : indices) {
         const linearizability::Logged& operation = log.operations[index];
-        const Place place = log.place_of(operation.call_line);
-        lines +=
-            printable(fmt::format("line {}{}: c{} {}{}{}", place.line,
-                                  log.parts.empty() ? "" : " of " + place.file, operation.process,
-                                  operation.f, operation.key.empty() ? "" : " ", operation.key)) +
-            '\n';
+        lines += printable(fmt::format("{}: c{} {}{}{}", log.line_text(operation.call_line),
+                                       operation.process, operation.f,
+                                       operation.key.empty() ? "" : " ", operation.key)) +
+                 '\n';
     }
     return lines;
 }

@@ -1,15 +1,20 @@
 // Checks a recorded history against any model.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "kv/linearizability/checker.hpp"
 #include "kv/linearizability/explain/timeline.hpp"
+#include "kv/linearizability/recorded/datum.hpp"
 #include "kv/linearizability/recorded/log.hpp"
 #include "sim/base/result.hpp"
+#include "tools/importers/histories/store_history.hpp"
 
 namespace whitewater::tools {
 
@@ -73,5 +78,69 @@ Result<std::string> suggested_model(const linearizability::Log& log);
 
 // Returns "counters are not supported; ..." for a model such as "counter", or else an empty string.
 std::string unsupported_model_text(const std::string& model);
+
+// Limits the processor time of a check.
+
+// Returns the processor time that this process has used. Budgets count that, so a busy machine
+// makes a check slower, but not undecided.
+inline std::chrono::nanoseconds processor_time() {
+    timespec used{};
+    ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+}
+
+// The time for a verdict, and for what is said about it.
+struct Deadline {
+    explicit Deadline(std::chrono::milliseconds total)
+        : budget(total), verdict(processor_time() + total) {}
+
+    // The explanation gets the rest of the budget, but at least a tenth of it.
+    std::chrono::nanoseconds explanation() const {
+        return std::max(verdict, processor_time() + budget / 10);
+    }
+
+    bool has_passed() const { return processor_time() > verdict; }
+
+    // Returns what is left of the budget, which is negative once it has run out.
+    std::chrono::milliseconds rest() const {
+        return std::chrono::floor<std::chrono::milliseconds>(verdict - processor_time());
+    }
+
+    std::chrono::milliseconds budget;
+    std::chrono::nanoseconds verdict;
+};
+
+// Repeats a search with more and more steps until it decides, or until time or memory runs out.
+template <class Search>
+auto until(std::chrono::nanoseconds end, Search search_with) {
+    constexpr std::uint64_t growth = 4;
+    linearizability::SearchBudget search{.steps = 1'000'000, .memory = 1'000'000'000};
+    search.should_stop = [&] { return processor_time() > end; };
+    for (;; search.steps *= growth) {
+        auto verdict = search_with(search);
+        const bool is_out_of_memory = verdict.steps < search.steps;
+        if (verdict.judgement != linearizability::Judgement::undecided || search.should_stop() ||
+            is_out_of_memory)
+            return verdict;
+    }
+}
+
+// The value that everything holds at first: as the user gives it, and as a violation suggests it.
+
+// Reads an initial value as the user writes it: a value of EDN or JSON, or any other text. `text`
+// must outlive it.
+linearizability::Datum initial_value(std::string_view text, linearizability::DataStore& store);
+
+// Returns a short value as an argument of the shell, and otherwise "VALUE".
+std::string as_argument(const std::string& value);
+
+// Returns a sentence that suggests `--init value`. `state` says what that means: "the lock was
+// held".
+std::string hint_at(const std::string& value, std::string_view state);
+
+// Returns a hint if the history is linearizable with another initial value: the one that `culprit`,
+// the wrong answer, shows. Otherwise returns an empty string.
+std::string hint_at_start(const linearizability::Log& log, linearizability::StoreModel model,
+                          const linearizability::Operation& culprit, const Deadline& deadline);
 
 }  // namespace whitewater::tools

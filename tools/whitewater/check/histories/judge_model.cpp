@@ -8,8 +8,6 @@
 
 #include "kv/linearizability/models/causes.hpp"
 #include "kv/linearizability/models/models.hpp"
-#include "tools/whitewater/check/histories/deadline.hpp"
-#include "tools/whitewater/check/histories/initial_value.hpp"
 #include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools {

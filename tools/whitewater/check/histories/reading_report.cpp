@@ -1,5 +1,5 @@
 // Sums up the lines, operations, and fields of a history that the reader ignored.
-#include "tools/whitewater/check/histories/reading_report.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 
 #include <fmt/format.h>
 
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.hpp"
-#include "tools/whitewater/check/histories/initial_value.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {

@@ -1,6 +1,6 @@
 // The fast checker knows nothing of replies. So this first tries the order that it has found, and
 // searches with a model of the store only if a reply contradicts that order.
-#include "tools/whitewater/check/histories/replies.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 
 #include <fmt/format.h>
 
@@ -12,7 +12,7 @@
 #include "kv/linearizability/models/model_checker.hpp"
 #include "tools/importers/histories/field_finder.hpp"
 #include "tools/importers/histories/store_history.hpp"
-#include "tools/whitewater/check/histories/deadline.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools {
 

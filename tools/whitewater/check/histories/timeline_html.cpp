@@ -4,13 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 
@@ -48,16 +48,8 @@ rect { fill: var(--bar); } .core rect { fill: var(--core); } .culprit rect { fil
 .open rect { stroke: var(--ink); stroke-dasharray: 2 3; fill-opacity: 0.5; }
 )";
 
-std::string as_html(std::string_view text) {
-    std::string safe;
-    for (const char c : text) {
-        constexpr std::array entities{"&amp;", "&lt;", "&gt;", "&quot;"};
-        if (const std::size_t at = std::string_view("&<>\"").find(c); at < entities.size())
-            safe += entities[at];
-        else
-            safe += static_cast<unsigned char>(c) < 0x20 || c == 0x7F ? ' ' : c;
-    }
-    return safe;
+std::string as_html(std::string_view text, std::size_t max_bytes = longest_label) {
+    return markup_of(printable(utf8_prefix(text, max_bytes)));
 }
 
 // Returns the bars of the violation and, up to the limit, those nearest to it.
@@ -105,8 +97,8 @@ class Chart {
         const std::size_t marks = std::min(marks_.size(), most_marks);
         for (std::size_t i = 0; i < marks; ++i) drawing += drawn(marks_[i]);
         for (const auto& [name, row] : names_)
-            drawing += fmt::format("<text x=\"6\" y=\"{}\">{}</text>\n", y_of(row) + 14,
-                                   as_html(utf8_prefix(name, longest_label)));
+            drawing +=
+                fmt::format("<text x=\"6\" y=\"{}\">{}</text>\n", y_of(row) + 14, as_html(name));
         for (std::size_t i = 0; i < bars_.size(); ++i)
             if (bars_[i].part == Bar::Part::bystander) drawing += drawn(i);
         for (std::size_t i = 0; i < bars_.size(); ++i)
@@ -175,15 +167,14 @@ class Chart {
             "<g class=\"{}{}\"{}><title>{} {}</title><rect x=\"{}\" y=\"{}\" width=\"{}\""
             " height=\"20\" rx=\"3\"/></g>\n",
             classes[static_cast<std::size_t>(bar.part)], bar.to == never_returned ? " open" : "",
-            is_goal ? " id=\"culprit\"" : "", as_html(bar.lane),
-            as_html(utf8_prefix(bar.label, longest_label)), x, y_of(row_of_[i]),
-            std::max<std::size_t>(end_of(bar) - x, narrow / 2));
+            is_goal ? " id=\"culprit\"" : "", as_html(bar.lane), as_html(bar.label), x,
+            y_of(row_of_[i]), std::max<std::size_t>(end_of(bar) - x, narrow / 2));
     }
 
     std::string label(std::size_t i) const {
         const Bar& bar = bars_[i];
         return fmt::format("<text x=\"{}\" y=\"{}\">{}</text>\n", end_of(bar) + 6,
-                           y_of(row_of_[i]) + 14, as_html(utf8_prefix(bar.label, longest_label)));
+                           y_of(row_of_[i]) + 14, as_html(bar.label));
     }
 
     std::string drawn(const Mark& mark) const {
@@ -194,7 +185,7 @@ class Chart {
         return fmt::format(
             "<line class=\"mark\" x1=\"{0}\" x2=\"{0}\" y1=\"0\" y2=\"{1}\"/>"
             "<text x=\"{2}\" y=\"14\">{3}</text>\n",
-            x, height(), x + 3, as_html(utf8_prefix(mark.label, longest_label)));
+            x, height(), x + 3, as_html(mark.label));
     }
 
     const std::vector<Bar> bars_;  // by call
@@ -214,8 +205,7 @@ std::string to_html(const Timeline& timeline) {
         "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
         "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
         "<p class=\"sentence\">{2}</p>\n",
-        as_html(utf8_prefix(timeline.title, longest_title)), style_sheet,
-        as_html(timeline.sentence));
+        as_html(timeline.title, longest_title), style_sheet, as_html(timeline.sentence, SIZE_MAX));
     static const std::vector<Mark> no_marks;
     const std::vector<Bar> all = bars_near_violation(timeline);
     std::vector<Bar> core = all;

@@ -1,13 +1,12 @@
 // Tries each unknown field as the time, as a result, as a flag, and as a part of the key.
-#include "tools/whitewater/check/histories/unknown_fields.hpp"
+#include "tools/whitewater/check/histories/doubts.hpp"
 
 #include <algorithm>
 #include <map>
 #include <set>
 
 #include "tools/importers/histories/other_fields.hpp"
-#include "tools/whitewater/check/histories/deadline.hpp"
-#include "tools/whitewater/check/histories/reading_report.hpp"
+#include "tools/whitewater/check/histories/judge_log.hpp"
 
 namespace whitewater::tools {
 

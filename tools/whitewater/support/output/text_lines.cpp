@@ -100,6 +100,24 @@ std::vector<std::string> split_at_each(std::string_view text, char separator) {
     return pieces;
 }
 
+std::string markup_of(std::string_view text, std::size_t max_bytes) {
+    std::string html;
+    for (const char c : text) {
+        if (html.size() >= max_bytes && starts_character(c)) return html + " […]";
+        if (c == '<' || c == '>' || c == '&' || c == '"')
+            html += fmt::format("&#{};", static_cast<int>(c));
+        else
+            html += c;
+    }
+    return html;
+}
+
+std::string take_comment(std::string_view& scenario) {
+    std::string words;
+    while (scenario.starts_with("# ")) words += take_line(scenario).substr(words.empty() ? 2 : 1);
+    return words;
+}
+
 std::string counted(std::uint64_t count, const char* what) {
     return fmt::format("{} {}{}", count, what, count == 1 ? "" : "s");
 }
@@ -135,9 +153,7 @@ std::string with_wrapped_comment(std::string_view scenario, std::size_t width) {
     std::string result;
     if (scenario.starts_with("# found with: "))  // programs read this line
         result = fmt::format("{}\n", take_line(scenario));
-    std::string words;
-    while (scenario.starts_with("# ")) words += take_line(scenario).substr(words.empty() ? 2 : 1);
-    const std::string lines = wrapped(words, width - 2, 0);
+    const std::string lines = wrapped(take_comment(scenario), width - 2, 0);
     for (std::string_view rest = lines; !rest.empty();)
         result += fmt::format("# {}\n", take_line(rest));
     return result.append(scenario);

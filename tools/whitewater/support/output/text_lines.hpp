@@ -22,6 +22,12 @@ using scenarios::shell_word;
 // Splits the text at each separator. A separator at its end adds no empty piece.
 std::vector<std::string> split_at_each(std::string_view text, char separator);
 
+// Returns the text as HTML or XML, cut after about `max_bytes` bytes. REQUIRES: it is printable.
+std::string markup_of(std::string_view text, std::size_t max_bytes = SIZE_MAX);
+
+// Removes the comment with which a scenario begins, and returns its words as one line.
+std::string take_comment(std::string_view& scenario);
+
 // Returns "1 event" or "2 events".
 std::string counted(std::uint64_t count, const char* what);
 

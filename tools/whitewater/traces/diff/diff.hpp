@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -41,7 +42,7 @@ struct Comparison {
     std::optional<Difference> input_of_first_root;
 };
 
-// Compares two traces in O(n log n). Events are paired by name (diff/names.hpp). If a client's n-th
+// Compares two traces in O(n log n). Events are paired by their EventNames. If a client's n-th
 // operation differs between A and B, the two operations are still treated as one that changed.
 //
 // A difference follows from an earlier one that may have caused it: its cause differs, or an
@@ -84,5 +85,34 @@ sim::Seq input_of(const sim::Trace& trace, sim::Seq event);
 // both have the same actions.
 std::vector<std::string> call_table(const ComparedRun& a, const ComparedRun& b,
                                     const Difference& input);
+
+// Gives events names that are the same in two runs, whatever their numbers and times.
+
+// Two events with the same name are the same event. A name is a hash of what identifies an event:
+// - a message: sender, receiver, kind, term, index, and operation
+// - a delivery or loss: the message and its copy
+// - a request or result of a client: the operation
+// - a log entry: index and term
+// - a timer, or an event of an unknown kind: the name of its cause
+// Events that still have the same name are numbered. Names use words, not the numbers of a schema,
+// so traces of different versions can be compared.
+struct EventNames {
+    std::vector<std::uint64_t> names;  // by event, the first at index 0; all different
+    // Hashes of everything else: fields, text, and state changes. They leave out the event's
+    // number, time, and cause, and fields that only count (tickets, tokens, lines of the scenario).
+    std::vector<std::uint64_t> contents;
+};
+// Maps operations of one trace to the operations of another that they stand for.
+using OperationAliases = std::map<OperationId, OperationId>;
+EventNames event_names(const sim::Trace& trace, const OperationAliases& aliases = {});
+
+// Finds clients whose n-th operation differs between the traces. Maps the operation in `b` to the
+// one in `a`, so that their results can be compared.
+OperationAliases replaced_operations(const sim::Trace& a, const sim::Trace& b);
+
+// Returns true if the event delivers or loses a message whose sending is in the trace.
+inline bool ends_earlier_message(const sim::Record& record) {
+    return scenarios::ends_message(record) && record.msg != 0 && record.msg < record.seq;
+}
 
 }  // namespace whitewater::tools

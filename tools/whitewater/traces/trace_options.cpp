@@ -1,5 +1,5 @@
-// Defines and reads the options of the event filter.
-#include "tools/whitewater/traces/event_filter_options.hpp"
+// Defines and reads the options of the event filter, and finds the trace of a failure.
+#include "tools/whitewater/traces/trace_options.hpp"
 
 #include <fmt/format.h>
 
@@ -7,13 +7,13 @@
 #include <vector>
 
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/report/saved/files.hpp"
 #include "sim/trace/names.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/options.hpp"
+#include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
-
-namespace po = boost::program_options;
 
 namespace {
 
@@ -21,14 +21,8 @@ namespace {
 std::vector<std::string> items_of(const po::variables_map& given, const char* name) {
     std::vector<std::string> parts;
     if (given.count(name) == 0) return parts;
-    for (const std::string& list : given[name].as<std::vector<std::string>>()) {
-        std::size_t begin = 0;
-        while (begin <= list.size()) {
-            const std::size_t end = std::min(list.find(',', begin), list.size());
-            parts.push_back(list.substr(begin, end - begin));
-            begin = end + 1;
-        }
-    }
+    for (const std::string& list : given[name].as<Words>())
+        for (const std::string& part : split_at_each(list + ',', ',')) parts.push_back(part);
     return parts;
 }
 
@@ -86,6 +80,36 @@ std::vector<Diagnostic> read_filter_options(const po::variables_map& given,
         if (filter.why.value_or(0) == 0)
             errors.push_back(
                 about("--why", "give the number of an event, as printed by 'whitewater show'"));
+    }
+    return errors;
+}
+
+// Lets users name a failure's folder where a command expects a trace. Replaces each such folder in
+// `files` with its trace, preferably that of the shrunk run. Returns an error for each folder
+// without one.
+std::vector<Diagnostic> use_traces_of_folders(std::vector<std::string>& files) {
+    using namespace scenarios::failure_files;
+    std::vector<Diagnostic> errors;
+    for (std::string& file : files) {
+        const scenarios::FailureFolder folder(file);
+        if (const std::string lacking = folder.lack(); !lacking.empty()) {
+            errors.push_back(about(file, lacking));
+        } else if (!folder.is_complete()) {
+            // This is no failure's folder. Unless it is a search, it stays in `files` as it is.
+            if (folder.has("failures"))
+                errors.push_back(about(file, "this is a search; name a folder in its failures/"));
+        } else if (folder.has(shrunk_trace)) {
+            file = folder.file(shrunk_trace);
+        } else if (folder.has(trace)) {
+            print_err(
+                "{}: this is the run as it was found; 'whitewater shrink' adds a shorter one\n",
+                file);
+            file = folder.file(trace);
+        } else {
+            errors.push_back(about(file,
+                                   "this failure has no trace; 'whitewater replay --trace FILE' "
+                                   "records one, and 'whitewater shrink' adds one"));
+        }
     }
     return errors;
 }
