@@ -40,7 +40,7 @@ int columns_of(std::string_view text) {
 }
 
 Result<std::vector<std::string>> split_lines(std::string_view text, const std::string& file) {
-    // Of a file beyond the limit, the caller may have read only a part of the last character.
+    // If the file is beyond the limit, the caller may have read only a part of the last character.
     const Result<std::string_view> plain =
         plain_text_in(utf8_prefix(text, max_scenario_bytes), file);
     if (!plain) return plain.errors();

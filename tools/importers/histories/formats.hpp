@@ -45,6 +45,14 @@ std::optional<Diagnostic> read_etcd_log(std::string_view text, LogBuilder& build
 std::optional<Diagnostic> read_etcd_report(const std::vector<NamedText>& files,
                                            LogBuilder& builder);
 
+// Reads a line such as {"t":12,"p":3,"e":"invoke","id":7,"f":"put","k":"x","v":"1"} without
+// building a map. Returns false for every line that is unusual: one with escapes, nested
+// values, or a mistake. The general parser has to read it.
+//
+// Nearly all lines of long histories are of this form. With the general parser alone, checking
+// such a history takes 1.6 times the instructions.
+bool read_plain_event(std::string_view line, int number, DataStore& store, LoggedEvent& event);
+
 // Returns true for a line of Jepsen's history.txt: a process, a type, and an operation.
 bool is_history_txt(std::string_view line);
 

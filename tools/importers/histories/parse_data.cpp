@@ -61,16 +61,16 @@ void read_number(Datum& datum) {
 
 }  // namespace
 
-bool DataParser::next(Datum& datum, Lifetime lifetime) {
+bool DataParser::next(Datum& datum) {
     if (!message_.empty() || !skip_blanks() || is_at_end()) return false;
     items_.clear();
-    lifetime_ = lifetime;
+    lifetime_ = Lifetime::of_store;
     return read(datum, 0);
 }
 
 bool DataParser::next_event(Datum& datum) {
     items_.clear();
-    lifetime_ = Lifetime::until_next_value;
+    lifetime_ = Lifetime::until_next_call;
     while (message_.empty() && skip_blanks()) {
         const char c = peek();
         event_start_ = at_;
@@ -277,7 +277,7 @@ bool DataParser::read_items(Datum& datum, Datum::Kind kind, char close, int dept
     if (is_map && datum.items.size() % 2 == 1) return fail("the last key has no value");
     take();
     if (is_map && !has_no_key_twice(datum)) return false;
-    if (depth == 0 && lifetime_ == Lifetime::until_next_value) return true;
+    if (depth == 0 && lifetime_ == Lifetime::until_next_call) return true;
     datum.items = store_.keep(datum.items);
     items_.resize(start);
     return true;

@@ -31,19 +31,8 @@ class DataParser {
     // REQUIRES: nothing was read, and there is no newline among them.
     void skip(std::size_t count) { at_ = count; }
 
-    // Starts over with one line, and reuses the parser's memory. REQUIRES: there was no error.
-    void restart(std::string_view line, int number) {
-        text_ = line;
-        line_ = number;
-        at_ = line_start_ = 0;
-    }
-
-    // How long `datum.items` of an outermost value remains valid. All that they refer to belongs to
-    // the store.
-    enum class Lifetime : std::uint8_t { of_store, until_next_value };
-
     // Reads the next value. Returns false at the end of the text and after an error.
-    bool next(Datum& datum, Lifetime lifetime = Lifetime::of_store);
+    bool next(Datum& datum);
 
     // Reads the next map for a caller that soon forgets it: `datum.items` remains valid only until
     // the next call, but all that they refer to remains valid. If the text has lists of maps, this
@@ -58,6 +47,8 @@ class DataParser {
     bool is_cut_off() const;
 
   private:
+    enum class Lifetime : std::uint8_t { of_store, until_next_call };
+
     bool is_at_end() const { return at_ == text_.size(); }
     char peek() const { return is_at_end() ? '\0' : text_[at_]; }
     int column() const { return static_cast<int>(at_ - line_start_) + 1; }

@@ -61,14 +61,19 @@ class JsonLines {
           is_ours_(dialect.renamings.empty()) {}
 
     Problem take(std::string_view line, int number, std::string_view text) {
-        parser_.restart(line, number);
+        if (is_ours_ && read_plain_event(line, number, store_, event_) &&
+            !has_flag(event_.other_fields)) {
+            has_event_ = true;
+            return builder_.add(event_);
+        }
+        DataParser parser(line, Syntax::json, store_, number);
         Datum object;
-        const bool is_there = parser_.next(object, DataParser::Lifetime::until_next_value);
+        const bool is_there = parser.next(object);
         Datum other;
-        const bool is_only_one = !parser_.next(other);
+        const bool is_only_one = !parser.next(other);
         if (!is_there && is_unfinished_line(line, text))
-            return error_unless_cut_off(parser_, builder_);
-        if (Problem problem = parser_.error(builder_.log().file)) return problem;
+            return error_unless_cut_off(parser, builder_);
+        if (Problem problem = parser.error(builder_.log().file)) return problem;
         if (!is_there) return builder_.wrong(number, "each line should be one JSON object");
         if (object.kind != Datum::Kind::map || !is_only_one)
             return builder_.wrong(object.kind != Datum::Kind::map ? object : other,
@@ -185,7 +190,6 @@ class JsonLines {
 
     LogBuilder& builder_;
     DataStore& store_;
-    DataParser parser_{"", Syntax::json, store_};
     RecordReader records_;
     bool is_ours_;       // false if the fields have other names
     LoggedEvent event_;  // reused, so that its fields need no new memory

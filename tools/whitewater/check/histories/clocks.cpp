@@ -244,10 +244,14 @@ void add_zones(const Log& log, TimeDefects& defects) {
 // from the start of a test passes through those sizes, too, but it also has times between them.
 void add_units(const Log& log, TimeDefects& defects) {
     std::map<std::string_view, LoggedTime> examples;  // by unit
+    bool has_other = false;                           // a number that is no time since 1970
     for_each_time(log, [&](const LoggedTime& time) {
-        examples.try_emplace(unit_since_1970(time.value), time);
+        if (has_other) return;
+        const std::string_view unit = unit_since_1970(time.value);
+        has_other = unit.empty();
+        examples.try_emplace(unit, time);
     });
-    if (examples.size() < 2 || examples.contains("")) return;
+    if (examples.size() < 2 || has_other) return;
     const auto& [first_unit, first_time] = *examples.begin();
     const auto& [other_unit, other_time] = *examples.rbegin();
     defects.doubts.push_back(
