@@ -1,6 +1,7 @@
 // Finds the records of a server log among the text of other loggers.
 #pragma once
 
+#include <algorithm>
 #include <cctype>
 #include <cstddef>
 #include <functional>
@@ -16,9 +17,8 @@ namespace whitewater::tools {
 
 // Returns true if the text contains `word` in any letter case, even within a longer word.
 inline bool has_word(std::string_view text, std::string_view word) {
-    for (std::size_t start = 0; start + word.size() <= text.size(); ++start)
-        if (linearizability::is_same_word(text.substr(start, word.size()), word)) return true;
-    return false;
+    const auto is_same = [](char a, char b) { return in_lower_case(a) == in_lower_case(b); };
+    return std::search(text.begin(), text.end(), word.begin(), word.end(), is_same) != text.end();
 }
 inline bool is_name_character(char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '_' || c == '-' || c == '.';
