@@ -67,7 +67,7 @@ whitewater_layer(trace FOLDER ${trace_files}
 target_include_directories(whitewater_trace PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_layer(bugs FOLDER scenarios/bugs WITHOUT scenarios/bugs/weave LINKS whitewater::base)
 whitewater_layer(scenarios FOLDER scenarios/run scenarios/verdict
-  LINKS whitewater::kv whitewater::bugs whitewater::language nlohmann_json::nlohmann_json)
+  LINKS whitewater::kv whitewater::bugs whitewater::language)
 set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
 whitewater_layer(search

@@ -5,7 +5,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "raft/invariants/judge/table.hpp"
@@ -100,17 +99,6 @@ std::string exemption_lines(const std::vector<Exemption>& list) {
             lines += fmt::format("    to check that, {}\n", printable(first.remedy));
     }
     return lines;
-}
-
-nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
-    auto json = nlohmann::ordered_json::array();
-    for (const Exemption& exemption : list) {
-        json.push_back(
-            {{"id", exemption.id}, {"what", exemption.what}, {"reason", exemption.reason}});
-        if (!exemption.remedy.empty()) json.back()["remedy"] = exemption.remedy;
-        if (!exemption.under.empty()) json.back()["under"] = exemption.under;
-    }
-    return json;
 }
 
 }  // namespace whitewater::scenarios

@@ -1,7 +1,6 @@
 // Something that didn't count in a run, and why.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
 #include <vector>
@@ -34,7 +33,5 @@ inline constexpr const char* rest_of_run = "ended.run";
 // Returns indented lines such as "exempt: the recovery of n3, because its disk is lost". Exemptions
 // with the same reason share a line.
 std::string exemption_lines(const std::vector<Exemption>& list);
-// Returns a JSON list of {"id", "what", "reason"}, with "remedy" and "under" unless they are empty.
-nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
 
 }  // namespace whitewater::scenarios

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <nlohmann/json.hpp>
-
 #include "kv/cluster/observers/offline.hpp"
 #include "raft/invariants/judge/table.hpp"
 #include "sim/trace/fault_events.hpp"
@@ -74,14 +72,6 @@ void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list) {
 
 void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list) {
     if (const auto exemption = exemption_of(trace)) list.push_back(*exemption);
-}
-
-nlohmann::ordered_json void_json(const std::string& reason) {
-    auto list = nlohmann::ordered_json::array();
-    if (reason.empty()) return list;
-    for (const char* check : {"durability", "recovery"})
-        list.push_back({{"check", check}, {"reason", reason}});
-    return list;
 }
 
 }  // namespace whitewater::scenarios

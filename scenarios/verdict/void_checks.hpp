@@ -1,7 +1,6 @@
 // The checks that mean nothing once too many servers have lost their disks.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 #include "kv/cluster/cluster.hpp"
@@ -24,8 +23,5 @@ std::string void_reason(const sim::Trace& trace);
 // Adds the exemption of these checks if they are void.
 void exempt_void(const kv::Cluster& cluster, std::vector<Exemption>& list);
 void exempt_void(const sim::Trace& trace, std::vector<Exemption>& list);
-
-// Returns the void checks as a JSON list of {"check", "reason"}.
-nlohmann::ordered_json void_json(const std::string& reason);
 
 }  // namespace whitewater::scenarios

@@ -320,4 +320,23 @@ nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipp
     return list;
 }
 
+nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list) {
+    auto json = nlohmann::ordered_json::array();
+    for (const Exemption& exemption : list) {
+        json.push_back(
+            {{"id", exemption.id}, {"what", exemption.what}, {"reason", exemption.reason}});
+        if (!exemption.remedy.empty()) json.back()["remedy"] = exemption.remedy;
+        if (!exemption.under.empty()) json.back()["under"] = exemption.under;
+    }
+    return json;
+}
+
+nlohmann::ordered_json void_json(const std::string& reason) {
+    auto list = nlohmann::ordered_json::array();
+    if (reason.empty()) return list;
+    for (const char* check : {"durability", "recovery"})
+        list.push_back({{"check", check}, {"reason", reason}});
+    return list;
+}
+
 }  // namespace whitewater::scenarios

@@ -70,4 +70,9 @@ nlohmann::ordered_json skipped_json(const std::vector<raft::SkippedCheck>& skipp
 // Returns the JSON as one line, with its line break.
 std::string json_line(const nlohmann::ordered_json& json);
 
+// Returns a JSON list of {"id", "what", "reason"}, with "remedy" and "under" unless they are empty.
+nlohmann::ordered_json exemptions_json(const std::vector<Exemption>& list);
+// Returns the void checks as a JSON list of {"check", "reason"}.
+nlohmann::ordered_json void_json(const std::string& reason);
+
 }  // namespace whitewater::scenarios

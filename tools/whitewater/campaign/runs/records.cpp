@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scenarios/language/quantity.hpp"
+#include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
