@@ -34,17 +34,18 @@ Tail tail_after(std::uint8_t lead) {
     return {};
 }
 
-// Returns the offset of the first byte that is not valid UTF-8, or the size of the text.
-std::size_t first_malformed(std::string_view text) {
-    constexpr std::uint64_t beyond_ascii = 0x8080'8080'8080'8080;
+// Returns the offset of the first byte that is zero or not valid UTF-8, or the size of the text.
+std::size_t first_zero_or_malformed(std::string_view text) {
+    // Most text is ASCII, so test eight bytes at once. Subtracting 1 sets the high bit of a zero.
+    const auto is_plain = [](std::uint64_t word) {
+        return ((word | (word - 0x0101'0101'0101'0101)) & 0x8080'8080'8080'8080) == 0;
+    };
     const ByteView bytes = as_bytes(text);
     std::size_t offset = 0;
     while (true) {
-        // Most text is ASCII, so test eight bytes at once.
-        while (offset + 8 <= bytes.size() && (load_le64(&bytes[offset]) & beyond_ascii) == 0)
-            offset += 8;
+        while (offset + 8 <= bytes.size() && is_plain(load_le64(&bytes[offset]))) offset += 8;
         const std::size_t size = character_size(text.substr(offset));
-        if (size == 0) return offset;
+        if (size == 0 || text[offset] == '\0') return offset;
         offset += size;
     }
 }
@@ -67,11 +68,15 @@ std::size_t character_size(std::string_view text) {
 }
 
 bool is_utf8(std::string_view bytes) {
-    return first_malformed(bytes) == bytes.size();
+    while (true) {
+        bytes.remove_prefix(first_zero_or_malformed(bytes));
+        if (!bytes.starts_with('\0')) return bytes.empty();
+        bytes.remove_prefix(1);
+    }
 }
 
 Result<std::string_view> plain_text_in(std::string_view bytes, const std::string& file) {
-    const std::size_t offset = first_malformed(bytes.substr(0, bytes.find('\0')));
+    const std::size_t offset = first_zero_or_malformed(bytes);
     if (offset == bytes.size()) return without_byte_order_mark(bytes);
     const std::string_view before = bytes.substr(0, offset);
     const char* const advice =

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <set>
 #include <utility>
 
@@ -18,16 +17,6 @@ namespace {
 constexpr int max_depth = 64;
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
-// A table for each kind of token says which characters end it.
-using Endings = std::array<bool, 256>;
-
-consteval Endings endings_where(bool (*ends)(char)) {
-    Endings table{};
-    for (std::size_t byte = 0; byte < table.size(); ++byte)
-        table[byte] = ends(static_cast<char>(byte));
-    return table;
-}
-
 constexpr Endings ends_edn_word = endings_where([](char c) {
     return contains(" \t\n\r\f\v()[]{}\",;", {&c, 1});
 });
@@ -35,18 +24,6 @@ constexpr Endings ends_json_word = endings_where([](char c) {
     const bool is_letter = in_lower_case(c) >= 'a' && in_lower_case(c) <= 'z';
     return !is_letter && !is_digit(c) && !contains("+-.", {&c, 1});
 });
-// The part of a string that needs no unescaping.
-constexpr Endings ends_plain_text =
-    endings_where([](char c) { return is_control(c) || c == '"' || c == '\\'; });
-
-// Returns the text from `position` up to the next of `ends`, and moves `position` there.
-std::string_view take_token(std::string_view text, std::size_t& position, const Endings& ends) {
-    const std::size_t start = position;
-    std::size_t end = start;
-    while (end < text.size() && !ends[static_cast<unsigned char>(text[end])]) ++end;
-    position = end;
-    return {text.data() + start, end - start};
-}
 
 // Converts integers of up to 64 bits. Other numbers remain as written, and 07 keeps its text.
 void read_number(Datum& datum) {

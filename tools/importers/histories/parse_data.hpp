@@ -1,6 +1,7 @@
 // A parser for both EDN and JSON.
 #pragma once
 
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +13,30 @@
 namespace whitewater::linearizability {
 
 enum class Syntax : std::uint8_t { edn, json };
+
+// A table for each kind of token says which characters end it.
+using Endings = std::array<bool, 256>;
+
+consteval Endings endings_where(bool (*ends)(char)) {
+    Endings table{};
+    for (std::size_t byte = 0; byte < table.size(); ++byte)
+        table[byte] = ends(static_cast<char>(byte));
+    return table;
+}
+
+// The part of a string that needs no unescaping.
+inline constexpr Endings ends_plain_text =
+    endings_where([](char c) { return is_control(c) || c == '"' || c == '\\'; });
+
+// Returns the text from `position` up to the next of `ends`, and moves `position` there.
+inline std::string_view take_token(std::string_view text, std::size_t& position,
+                                   const Endings& ends) {
+    const std::size_t start = position;
+    std::size_t end = start;
+    while (end < text.size() && !ends[static_cast<unsigned char>(text[end])]) ++end;
+    position = end;
+    return {text.data() + start, end - start};
+}
 
 // Reads one value after the other.
 //

@@ -94,12 +94,7 @@ class PlainLine {
 
     bool take_name(std::string_view& text) {
         if (peek() != '"') return false;
-        const std::size_t start = at_ + 1;
-        std::size_t end = start;  // a local variable stays in a register
-        const auto is_plain = [](char c) { return c != '"' && c != '\\' && !is_control(c); };
-        while (end < line_.size() && is_plain(line_[end])) ++end;
-        at_ = end;
-        text = {line_.data() + start, end - start};
+        text = take_token(line_, ++at_, ends_plain_text);
         return skip('"');
     }
 

@@ -1,6 +1,7 @@
 // Reads JSON Lines, the format of Whitewater itself.
 #include <fmt/format.h>
 
+#include <span>
 #include <utility>
 
 #include "tools/importers/histories/formats.hpp"
