@@ -78,6 +78,8 @@ bool is_utf8(std::string_view bytes) {
 Result<std::string_view> plain_text_in(std::string_view bytes, const std::string& file) {
     const std::size_t offset = first_zero_or_malformed(bytes);
     if (offset == bytes.size()) return without_byte_order_mark(bytes);
+    if (starts_with_any(bytes, {"\xFF\xFE", "\xFE\xFF"}))
+        return Diagnostic{{file, 1}, "this file is UTF-16 or UTF-32; save it as UTF-8", ""};
     const std::string_view before = bytes.substr(0, offset);
     const char* const advice =
         offset < bytes.find('\n') ? "unpack it if it is compressed, or " : "";

@@ -14,6 +14,7 @@
 #include "tools/whitewater/check/histories/judge_log.hpp"
 #include "tools/whitewater/check/histories/timeline_html.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::fuzz {
 namespace {

@@ -15,6 +15,7 @@
 #include "sim/base/text.hpp"
 #include "tools/server/config/spellings.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::server {
 

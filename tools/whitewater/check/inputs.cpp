@@ -21,6 +21,7 @@
 #include "tools/whitewater/check/server_logs/judge.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -100,20 +101,30 @@ bool is_named_like_a_recording(const std::string& file) {
                           ".trace."});
 }
 
+// Returns true for a history or a log that is compressed, or in an encoding that we don't read.
+bool is_unreadable_recording(std::string_view text, const std::string& file,
+                             const linearizability::Renamings& renamings) {
+    constexpr std::size_t tested_bytes = 64;
+    std::string_view start = utf8_prefix(text, tested_bytes);
+    if (plain_text_in(take_line(start), file)) return false;
+    // The files of a storage engine are binary, too, and often have no extension, or end in .log.
+    const std::string ending = std::filesystem::path(file).extension();
+    if (!ending.empty() && ending != ".log" && ending != ".txt")
+        return is_named_like_a_recording(file) || has_extension(file, ".csv");
+    std::string narrowed(text);  // as UTF-16 without its zeros
+    std::erase(narrowed, '\0');
+    return is_server_log(narrowed, renamings) || has_call(narrowed);
+}
+
 // Returns true if a file in a named folder should be checked. A folder also holds settings,
 // results, and sources, which may be JSON or EDN, too. But a damaged history must be taken and
 // cause an error, or its violation would go unnoticed.
 bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
                        const linearizability::Renamings& renamings) {
     if (!bytes) return is_named_like_a_recording(file);
-    // A history may be compressed or in another encoding. But the files of a storage engine are
-    // binary, too, and they often have no extension, or end in .log.
-    const std::string ending = std::filesystem::path(file).extension();
-    const bool may_be_anything = ending.empty() || ending == ".log" || ending == ".txt";
-    if (is_foreign_data(bytes.value()) && !may_be_anything &&
-        (is_named_like_a_recording(file) || has_extension(file, ".csv")))
-        return true;
     const std::string_view text = as_text(bytes.value());
+    if (!sim::is_binary_trace(bytes.value()) && is_unreadable_recording(text, file, renamings))
+        return true;
     if (trimmed(text).empty()) return false;
     if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
         is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
@@ -299,7 +310,7 @@ class InputsReader {
     // those of an etcd report, are only collected here, and finish() reads them.
     void take(Bytes bytes, const std::string& file) {
         inputs_.files.push_back(file);
-        if (is_foreign_data(bytes))
+        if (is_binary_data(bytes))
             return inputs_.errors.push_back(unknown_file(as_text(bytes), file));
         if (!format_ && trimmed(as_text(bytes)).empty()) {
             if (has_extension(file, ".trace")) return take_trace({}, file);

@@ -14,6 +14,7 @@
 #include "tools/whitewater/check/traces/check.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"

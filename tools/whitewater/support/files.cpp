@@ -1,9 +1,7 @@
-// Reads and writes whole files. Unpacks recordings, and converts their text.
+// Reads and writes whole files.
 #include "tools/whitewater/support/files.hpp"
 
 #include <fmt/format.h>
-#include <iconv.h>
-#include <libdeflate.h>
 
 #include <algorithm>
 #include <array>
@@ -14,25 +12,17 @@
 #include <memory>
 
 #include "scenarios/verdict/findings/verdict.hpp"
-#include "sim/trace/files/binary.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
 
-namespace {
-
-using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
-
-// Returns 0 if the size is unknown, as that of a pipe is.
 std::uint64_t known_size_of(const std::string& name) {
     std::error_code is_unknown;
     const std::uintmax_t size = std::filesystem::file_size(name, is_unknown);
     return is_unknown ? 0 : size;
 }
 
-// Appends blocks of the file until it ends, or until `bytes` has more than `most`. `file` is null
-// if fopen() has just failed.
 std::optional<Diagnostic> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
                                       Bytes& bytes) {
     if (file == nullptr)
@@ -45,128 +35,12 @@ std::optional<Diagnostic> read_blocks(std::FILE* file, const std::string& name, 
     return about(name, fmt::format("cannot read the file: {}", std::strerror(errno)));
 }
 
-Diagnostic too_large_input(const std::string& name, const char* start = "this has") {
-    return about(
-        name, fmt::format("{} more than {} GiB, which is the limit", start, max_input_bytes >> 30));
-}
-
-bool is_gzip(ByteView bytes) {
-    return as_text(bytes).starts_with("\x1F\x8B");
-}
-
-bool is_utf16(ByteView bytes) {
-    return starts_with_any(as_text(bytes), {"\xFF\xFE", "\xFE\xFF"});
-}
-
-// Unpacks all members of a gzip file. zlib's gzread() would take twice as long, and would silently
-// drop any other data that follows them.
-//
-// The buffer grows as needed, because the size at the file's end is no guide. It covers only the
-// last member, modulo 4 GiB, and is nonsense if the file was cut off.
-Result<Bytes> unpacked(ByteView packed, const std::string& name) {
-    const std::unique_ptr<libdeflate_decompressor, decltype(&libdeflate_free_decompressor)>
-        unpacker(libdeflate_alloc_decompressor(), &libdeflate_free_decompressor);
-    if (unpacker == nullptr) throw std::bad_alloc();
-    constexpr std::uint64_t usual_ratio = 16;
-    Bytes bytes(std::min(usual_ratio * packed.size(), max_input_bytes));
-    std::size_t size = 0;
-    // Zero bytes after the last member are only padding.
-    while (std::any_of(packed.begin(), packed.end(), [](std::uint8_t byte) { return byte != 0; })) {
-        std::size_t bytes_read = 0;
-        std::size_t bytes_written = 0;
-        const libdeflate_result result = libdeflate_gzip_decompress_ex(
-            unpacker.get(), packed.data(), packed.size(), bytes.data() + size, bytes.size() - size,
-            &bytes_read, &bytes_written);
-        if (result == LIBDEFLATE_SUCCESS) {
-            packed = packed.subspan(bytes_read);
-            size += bytes_written;
-            continue;
-        }
-        if (result != LIBDEFLATE_INSUFFICIENT_SPACE)
-            return about(name,
-                         "this gzip file is corrupt or truncated; unless it is a trace, pipe what "
-                         "zcat can read of it to '-'");
-        if (bytes.size() == max_input_bytes) return too_large_input(name);
-        // The last byte is the highest of the stored size, unless the file was cut off.
-        if (packed.back() > max_input_bytes >> 24)
-            return too_large_input(name, "this gzip file is truncated, or unpacks to");
-        const std::size_t larger = std::min<std::uint64_t>(4 * bytes.size(), max_input_bytes);
-        // Free the old buffer before the larger one is allocated, and then try this member again.
-        bytes.resize(size);
-        bytes.shrink_to_fit();
-        bytes.resize(larger);
-    }
-    bytes.resize(size);
-    return bytes;
-}
-
-// Converts UTF-16 with a byte order mark to UTF-8. Drops a last character that is cut off.
-Result<Bytes> from_utf16(Bytes wide, const std::string& name) {
-    const iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
-    if (reinterpret_cast<std::intptr_t>(converter) == -1)
-        return about(name, "the C library can't convert UTF-16; save this file as UTF-8");
-    Bytes bytes(wide.size() / 2 * 3);  // two bytes become at most three
-    char* from = reinterpret_cast<char*>(wide.data());
-    char* to = reinterpret_cast<char*>(bytes.data());
-    std::size_t unread = wide.size();
-    std::size_t room = bytes.size();
-    const bool is_malformed =
-        ::iconv(converter, &from, &unread, &to, &room) == SIZE_MAX && errno == EILSEQ;
-    ::iconv_close(converter);
-    bytes.resize(bytes.size() - room);
-    if (!is_malformed) return bytes;
-    return Diagnostic{{name, 1 + static_cast<int>(std::count(bytes.begin(), bytes.end(), '\n'))},
-                      "this file begins like UTF-16, but this line isn't; save it as UTF-8",
-                      ""};
-}
-
-// Removes a byte order mark, and zeros or a DOS marker at the end. If no line ends with a line
-// feed, carriage returns become line feeds.
-void strip_file_markers(Bytes& bytes) {
-    constexpr std::uint8_t end_of_dos_file = 0x1A;
-    bytes.erase(bytes.begin(), bytes.end() - std::ssize(without_byte_order_mark(as_text(bytes))));
-    while (!bytes.empty() && (bytes.back() == 0 || bytes.back() == end_of_dos_file))
-        bytes.pop_back();
-    if (!contains(as_text(bytes), "\n"))
-        std::replace(bytes.begin(), bytes.end(), std::uint8_t{'\r'}, std::uint8_t{'\n'});
-}
-
-}  // namespace
-
 Result<Bytes> read_file(const std::string& name, std::uint64_t most) {
     Bytes bytes;
     bytes.reserve(std::min(known_size_of(name), most));
     const OpenFile file(std::fopen(name.c_str(), "rb"), std::fclose);
     if (const auto error = read_blocks(file.get(), name, most, bytes)) return *error;
     return bytes;
-}
-
-bool is_foreign_data(ByteView bytes) {
-    constexpr std::size_t tested_bytes = 64;
-    std::string_view start = utf8_prefix(as_text(bytes), tested_bytes);
-    return !sim::is_binary_trace(bytes) && !plain_text_in(take_line(start), "");
-}
-
-Result<Bytes> read_input(const std::string& name) {
-    const std::uint64_t size = known_size_of(name == "-" ? "/dev/stdin" : name);
-    const OpenFile named(name == "-" ? nullptr : std::fopen(name.c_str(), "rb"), std::fclose);
-    std::FILE* const file = name == "-" ? stdin : named.get();
-    Bytes bytes;
-    if (const auto error = read_blocks(file, name, 0, bytes)) return *error;
-    if (is_foreign_data(bytes) && !is_gzip(bytes) && !is_utf16(bytes)) return bytes;
-    // A known size rejects a large file at once. A pipe fails once it has given too much.
-    if (size > max_input_bytes) return too_large_input(name);
-    bytes.reserve(size);
-    if (const auto error = read_blocks(file, name, max_input_bytes, bytes)) return *error;
-    if (bytes.size() > max_input_bytes) return too_large_input(name);
-    return decoded_input(std::move(bytes), name);
-}
-
-Result<Bytes> decoded_input(Bytes bytes, const std::string& name) {
-    Result<Bytes> input = is_gzip(bytes) ? unpacked(bytes, name) : std::move(bytes);
-    if (input && is_utf16(input.value())) input = from_utf16(std::move(input.value()), name);
-    if (input && !sim::is_binary_trace(input.value())) strip_file_markers(input.value());
-    return input;
 }
 
 bool write_file(const std::string& name, std::string_view contents) {

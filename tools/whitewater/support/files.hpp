@@ -2,6 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <cstdio>
+#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -14,20 +17,14 @@ namespace whitewater::tools {
 // Stops reading soon after `most` bytes, so that a file without an end does no harm.
 Result<Bytes> read_file(const std::string& name, std::uint64_t most = UINT64_MAX);
 
-// The largest recording. For a gzip file, the limit also applies to the unpacked size.
-inline constexpr std::uint64_t max_input_bytes = std::uint64_t{1} << 30;
-
-// Returns true if the bytes begin neither like UTF-8 text nor like a trace.
-bool is_foreign_data(ByteView bytes);
-
-// Returns the contents of a recording, or of standard input if `name` is "-". Unpacks gzip, and
-// converts UTF-16 that has a byte order mark. Text comes without that mark, and without the zeros
-// that a power cut may leave at its end. Of other foreign data, it returns only the beginning,
-// which is enough to refuse it.
-Result<Bytes> read_input(const std::string& name);
-
-// Unpacks and converts bytes that were already read, as read_input() does.
-Result<Bytes> decoded_input(Bytes bytes, const std::string& name);
+// These let a caller read a file in parts.
+using OpenFile = std::unique_ptr<std::FILE, int (*)(std::FILE*)>;
+// Returns 0 if the size is unknown, as that of a pipe is.
+std::uint64_t known_size_of(const std::string& name);
+// Appends blocks of the file until it ends, or until `bytes` has more than `most`. `file` is null
+// if fopen() has just failed.
+std::optional<Diagnostic> read_blocks(std::FILE* file, const std::string& name, std::uint64_t most,
+                                      Bytes& bytes);
 
 // Replaces a whole file. If that fails, the old file stays, standard error says why, the exit code
 // will not be 0, and the result is false.

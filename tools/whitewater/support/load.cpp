@@ -7,6 +7,7 @@
 #include "scenarios/run/setup/overrides.hpp"
 #include "sim/trace/files/file.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools {
 

@@ -12,6 +12,7 @@
 #include "sim/trace/files/file.hpp"
 #include "tools/importers/histories/formats.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
 
 namespace whitewater::tools {

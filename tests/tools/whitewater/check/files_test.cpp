@@ -8,6 +8,7 @@
 #include "sim/trace/deflate/deflate.hpp"
 #include "tests/tools/whitewater/check/checked.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 
 namespace whitewater::tools::files_test {
 namespace {

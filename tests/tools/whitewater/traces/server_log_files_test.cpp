@@ -1,6 +1,7 @@
 // whitewater check with server logs: the format, its mistakes, the output, and the exit code.
 #include <gtest/gtest.h>
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
 
 #include "tests/tools/whitewater/support.hpp"
@@ -48,6 +49,25 @@ TEST(ServerLogFiles, AreCheckedTogether) {
         "\n  checked: 1 of 37; not checked: election_safety (roles are unknown), ";
     EXPECT_NE(good.out.find(coverage), std::string::npos) << good.out;
     EXPECT_EQ(result_of(check_command, {one, two, file_of("3", wrong)}).code, 1);
+}
+
+// Returns the exit code for a folder with a good log, and one that has this text.
+int code_of_folder_with(const std::string& text) {
+    const std::filesystem::path folder = temporary_file("folder");
+    std::filesystem::create_directories(folder);
+    write_bytes(folder / "n1.log", as_bytes(std::string(first)));
+    write_bytes(folder / "n3.log", as_bytes(text));
+    return result_of(check_command, {folder}).code;
+}
+
+TEST(ServerLogFiles, AreNotSkippedBecauseOfTheirFirstBytes) {
+    std::string other_logger = "d\xE9marrage\n";
+    while (other_logger.size() < 100'000) other_logger += "still starting\n";
+    EXPECT_EQ(code_of_folder_with(other_logger + wrong), 1);
+    EXPECT_EQ(code_of_folder_with(std::string(100'000, '\0') + "cut\n" + wrong), 1);
+    std::string utf16;
+    for (const char c : std::string(wrong)) utf16 += {c, '\0'};
+    EXPECT_EQ(code_of_folder_with(utf16), 2);
 }
 
 TEST(ServerLogFiles, HaveAResultInJson) {

@@ -14,6 +14,7 @@
 #include "tools/whitewater/campaign/replay/folder_raft.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 

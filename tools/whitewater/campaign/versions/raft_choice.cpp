@@ -14,6 +14,7 @@
 #include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 #include "tools/whitewater/support/shell.hpp"
