@@ -162,8 +162,8 @@ std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all_runs
     const double percent =
         100.0 * static_cast<double>(finding.runs) / static_cast<double>(all_runs);
     const std::string share = percent < 0.1 ? "below 0.1" : fmt::format("{:.3g}", percent);
-    return fmt::format("{} of {} ({}%), first with {}", finding.runs, counted(all_runs, "run"),
-                       share, html_of(finding.first_run, longest_name));
+    return fmt::format("{} of {} ({}%), {}", finding.runs, counted(all_runs, "run"), share,
+                       html_of(finding.example, longest_name));
 }
 
 std::string picture_of(const std::vector<scenarios::ShortExplanation::Event>& events) {

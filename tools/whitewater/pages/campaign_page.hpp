@@ -23,9 +23,9 @@ struct CampaignPage {
         Kind kind{};
         std::string id;
         std::string sentence;
-        std::uint64_t runs = 0;   // the runs that have it; 0 if only all runs together show it
-        std::string first_run{};  // "seed 2"
-        std::string command{};    // repeats the first run
+        std::uint64_t runs = 0;  // the runs that have it; 0 if only all runs together show it
+        std::string example{};   // "first with seed 2"
+        std::string command{};   // repeats that run
         std::string folder{};
         std::string title{};               // its plain name, such as "stale read"
         std::vector<std::string> facts{};  // sentences about its cause

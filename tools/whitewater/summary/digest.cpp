@@ -280,4 +280,9 @@ nlohmann::ordered_json to_json(const Digest& digest) {
             {"details", digest.details}};
 }
 
+std::string ListedFailure::example_words() const {
+    if (first_run.empty()) return "";
+    return (may_have_earlier_run ? "for example with " : "first with ") + first_run;
+}
+
 }  // namespace whitewater::tools

@@ -34,6 +34,14 @@ struct LaterHarm {
     std::string folder{};
 };
 
+// The runs of one scenario that have a failure.
+struct Occurrence {
+    std::string sentence{};  // of the example
+    std::uint64_t runs = 0;
+    std::string example{};  // "first with seed 3"; empty if only all runs together show it
+    std::string command{};  // repeats the example
+};
+
 // One entry of the summary: the failed runs with one cause. Several entries may have the same ID.
 struct ListedFailure {
     // `found` is for commands such as `run` and `explore`, which can't tell new failures from
@@ -46,8 +54,8 @@ struct ListedFailure {
     std::vector<std::string> advice{};     // the IDs of advice about the rules that failed here
     std::vector<std::string> needs{};      // what the failure needs, such as "a snapshot"
     std::uint64_t runs = 0;   // the runs that have it; 0 also if only all runs together show it
-    std::string first_run{};  // "seed 3 of X"
-    std::string command{};    // repeats the first run, and needs no folder
+    std::string first_run{};  // "seed 3 of X"; a later one if that is a better example
+    std::string command{};    // repeats that run, and needs no folder
     std::string folder{};
     std::string harm{};    // what the broken rule leads to, such as a lost write
     std::string reason{};  // why it is known
@@ -66,9 +74,11 @@ struct ListedFailure {
     std::optional<LaterHarm> later_harm{};  // the worst of them, if it is worse than `finding`
     bool is_of_bug_list = false;  // `known-bugs` names it, so a brief summary has only one line
     std::string scenario{};       // that of the first run; empty if it concerns the whole campaign
-    // For those of `other_scenarios` that have one: the command that repeats its first run there.
-    std::map<std::string, std::string> other_commands{};
+    std::map<std::string, Occurrence> by_scenario{};  // may lack some
+    bool may_have_earlier_run = false;                // than `first_run`
 
+    // Returns "first with seed 3", or "for example with seed 3".
+    std::string example_words() const;
     bool fails() const { return status == Status::found || status == Status::is_new; }
     bool needs_attention() const { return fails() || status == Status::unattributed; }
     // Returns true for a problem of a whole test that consists of failures which are listed, too.

@@ -119,7 +119,7 @@ class DigestText {
         // In the brief form, a failure with a command names its first run beside that command
         // instead.
         if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))
-            runs += (runs.empty() ? "first with " : ", first with ") + failure.first_run;
+            runs += (runs.empty() ? "" : ", ") + failure.example_words();
         const std::string whole = runs.empty() ? name : name + ", " + runs;
         if (runs.empty() || columns_ == 0 || label_width_ + whole.size() <= columns_)
             return add(whole, label_of(failure));

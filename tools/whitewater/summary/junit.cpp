@@ -89,16 +89,16 @@ JunitCase& case_named(const std::string& name, std::vector<JunitCase>& cases) {
 }
 
 // Fails the case. It has only one message, so the worst of its failures gives that.
-void add_failure(const ListedFailure& failure, const std::string& command, JunitCase& test) {
+void add_failure(const ListedFailure& failure, const Occurrence& there, JunitCase& test) {
     const scenarios::Finding& finding = failure.finding;
     if (std::exchange(test.outcome, JunitCase::Outcome::failed) != JunitCase::Outcome::failed) {
-        test.message = printable(finding.sentence);
+        test.message = printable(there.sentence);
         test.type = name_of(finding.verdict);
     }
     std::string heading = name_of(finding.verdict);
-    if (failure.runs > 0) heading += " in " + counted(failure.runs, "run");
-    if (!failure.first_run.empty()) heading += ", first with " + failure.first_run;
-    std::vector<std::string> lines{heading + ": " + finding.sentence, command, failure.folder};
+    if (there.runs > 0) heading += " in " + counted(there.runs, "run");
+    if (!there.example.empty()) heading += ", " + there.example;
+    std::vector<std::string> lines{heading + ": " + there.sentence, there.command, failure.folder};
     for (const std::string& fact : facts_about(failure, Length::brief)) lines.push_back(fact);
     for (const std::string& line : lines)
         if (!line.empty()) test.details += "  " + printable(line) + "\n";
@@ -109,17 +109,18 @@ std::vector<JunitCase> add_failures(const Digest& digest, std::vector<JunitCase>
     std::vector<JunitCase> failed_scenarios;
     for (const ListedFailure& failure : once_for_each_run(digest.failures)) {
         if (!failure.fails()) continue;
-        const auto add_in = [&](const std::string& scenario, const std::string& command) {
+        const Occurrence overall{failure.finding.sentence, failure.runs, failure.example_words(),
+                                 failure.command};
+        const auto add_in = [&](const std::string& scenario) {
+            const auto own = failure.by_scenario.find(scenario);
+            const Occurrence& there = own == failure.by_scenario.end() ? overall : own->second;
             const std::string name = printable(scenario);
             const std::string prefix = name.empty() ? "" : name + ": ";
-            add_failure(failure, command, case_named(prefix + failure.finding.id, cases));
-            add_failure(failure, command, case_named(name, failed_scenarios));
+            add_failure(failure, there, case_named(prefix + failure.finding.id, cases));
+            add_failure(failure, there, case_named(name, failed_scenarios));
         };
-        add_in(failure.scenario, failure.command);
-        for (const std::string& other : failure.other_scenarios) {
-            const auto own = failure.other_commands.find(other);
-            add_in(other, own == failure.other_commands.end() ? failure.command : own->second);
-        }
+        add_in(failure.scenario);
+        for (const std::string& other : failure.other_scenarios) add_in(other);
     }
     // `test` doesn't list Ctrl-C as a failure, but it must not look like a pass.
     if (cases.empty() && digest.verdict != scenarios::Verdict::passed)

@@ -180,13 +180,13 @@ void add_findings(const Digest& digest, CampaignPage& page) {
         const bool is_compared = is_unattributed || failure.status == ListedFailure::Status::old;
         page.findings.push_back({failure.needs_attention() ? kind_on_page(failure.finding) : known,
                                  failure.finding.id, failure.finding.sentence, failure.runs,
-                                 failure.first_run, failure.command, failure.folder,
+                                 failure.example_words(), failure.command, failure.folder,
                                  title_of(failure) + later_harm_text(failure), facts,
                                  is_compared ? label_of(failure) : ""});
     }
     for (const ListedRemark& remark : digest.advice)
-        page.findings.push_back(
-            {advice, remark.id, remark.sentence, remark.runs, remark.first_run, remark.command});
+        page.findings.push_back({advice, remark.id, remark.sentence, remark.runs,
+                                 "first with " + remark.first_run, remark.command});
     for (const ListedRemark& remark : digest.exemptions)
         if (remark.runs > 0 && !remark.id.starts_with("not_checked."))
             page.exemptions.push_back(

@@ -93,7 +93,8 @@ void add_to_its_entry(const ListedFailure& problem, std::vector<ListedFailure>& 
     for (ListedFailure& entry : entries) {
         if (entry.finding.id != problem.finding.id || problem.scenario.empty()) continue;
         entry.other_scenarios.push_back(problem.scenario);
-        entry.other_commands[problem.scenario] = problem.command;
+        entry.by_scenario[problem.scenario] = {problem.finding.sentence, problem.runs,
+                                               problem.example_words(), problem.command};
         return;
     }
     entries.push_back(problem);
@@ -132,17 +133,24 @@ ListedFailure Summary::entry_for(const FailedRun& example, const RunList& runs) 
                         .command = example.command,
                         .scenario = plan_.name_of_scenario(example.run.scenario)};
     std::set<std::string> ids;
-    std::map<std::size_t, const FailedRun*> firsts;  // in each other scenario
+    std::map<std::size_t, RunList> by_scenario;
     for (const FailedRun* failed : runs) {
         ids.merge(ids_of(*failed));
-        if (failed->run.scenario == example.run.scenario) continue;
-        const FailedRun*& first = firsts[failed->run.scenario];
-        if (first == nullptr || failed->run < first->run) first = failed;
+        by_scenario[failed->run.scenario].push_back(failed);
+        if (failed->run < example.run) entry.may_have_earlier_run = true;
     }
     add_other_ids(ids, entry);
-    for (const auto& [scenario, first] : firsts) {
-        entry.other_scenarios.push_back(plan_.name_of_scenario(scenario));
-        entry.other_commands[entry.other_scenarios.back()] = first->command;
+    if (by_scenario.size() == 1) return entry;
+    for (const auto& [scenario, its_runs] : by_scenario) {
+        const std::string name = plan_.name_of_scenario(scenario);
+        if (scenario != example.run.scenario) entry.other_scenarios.push_back(name);
+        const FailedRun& first = **std::min_element(
+            its_runs.begin(), its_runs.end(), [](auto* a, auto* b) { return a->run < b->run; });
+        entry.by_scenario[name] = {first.finding.sentence, count_of(its_runs),
+                                   "first with " + run_name(first.run), first.command};
+        if (scenario == example.run.scenario)
+            entry.by_scenario[name] = {example.finding.sentence, count_of(its_runs),
+                                       entry.example_words(), example.command};
     }
     return entry;
 }

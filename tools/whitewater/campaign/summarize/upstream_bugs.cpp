@@ -128,7 +128,8 @@ std::vector<ListedFailure> listed_sightings(const scenarios::BugList& list,
                             .runs = sighting.runs,
                             .first_run = summary.run_name(example.run),
                             .command = example.command,
-                            .is_of_bug_list = true};
+                            .is_of_bug_list = true,
+                            .may_have_earlier_run = sighting.runs > 1};
         add_other_ids(sighting.ids, entry);
         if (sighting.bugs.size() == 1) {
             entry.reason = sighting.bugs.begin()->second->title;

@@ -80,6 +80,7 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
                         .command = example.command};
     std::set<std::string> ids;
     for (const SuspectedFailure* compared : failures) {
+        if (compared->failure.run < example.run) entry.may_have_earlier_run = true;
         ids.merge(ids_of(compared->failure));
         add_scenario_file(compared->failure.run, entry);
     }
