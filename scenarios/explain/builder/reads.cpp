@@ -107,13 +107,13 @@ void ExplanationBuilder::add_successor(Seq served, Seq rival, std::vector<Statem
 // Adds the partition that was active at the event, if any.
 void ExplanationBuilder::add_active_partition(Seq seq) {
     std::vector<std::uint64_t> ended;
-    for (Seq at = seq; at >= 1; --at) {
-        const Record& each = trace_.event(at);
-        if (each.kind == Kind::fault_off) ended.push_back(each.a);
-        const bool is_active = each.kind == Kind::fault_on &&
-                               sim::row_of(each).label == "partition" &&
-                               std::find(ended.begin(), ended.end(), each.a) == ended.end();
-        if (is_active) return add_event(detail, at);
+    for (Seq earlier = seq; earlier >= 1; --earlier) {
+        const Record& event = trace_.event(earlier);
+        if (event.kind == Kind::fault_off) ended.push_back(event.a);
+        const bool is_active = event.kind == Kind::fault_on &&
+                               sim::row_of(event).label == "partition" &&
+                               std::find(ended.begin(), ended.end(), event.a) == ended.end();
+        if (is_active) return add_event(detail, earlier);
     }
 }
 

@@ -126,8 +126,8 @@ void ExplanationBuilder::add_first_execution(Seq applied) {
     if (call == nullptr) return;
     for (const Seq proposed : call->proposals) {
         const EntryId entry = entry_of(trace_.event(proposed));
-        const Seq before = trace_.next(again.node, 0, [&](const Record& each) {
-            return each.kind == again.kind && entry_of(each) == entry;
+        const Seq before = trace_.next(again.node, 0, [&](const Record& event) {
+            return event.kind == again.kind && entry_of(event) == entry;
         });
         if (before != 0 && before < applied) return add_event(detail, before);
     }

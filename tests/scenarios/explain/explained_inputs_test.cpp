@@ -5,8 +5,8 @@
 #include <fstream>
 
 #include "kv/cluster/observers/offline.hpp"
-#include "scenarios/explain/statements/messages.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
+#include "scenarios/explain/statements/messages.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/saved_explanation.hpp"
 #include "scenarios/verdict/findings/findings.hpp"

@@ -78,7 +78,7 @@ Result<Bytes> unpacked(ByteView packed, const std::string& name) {
 
 // Converts UTF-16 with a byte order mark to UTF-8. Drops a last character that is cut off.
 Result<Bytes> from_utf16(Bytes wide, const std::string& name) {
-    const iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
+    iconv_t converter = ::iconv_open("UTF-8", "UTF-16");
     if (reinterpret_cast<std::intptr_t>(converter) == -1)
         return about(name, "the C library can't convert UTF-16; save this file as UTF-8");
     Bytes bytes(wide.size() / 2 * 3);  // two bytes become at most three

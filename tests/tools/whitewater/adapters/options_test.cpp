@@ -80,7 +80,7 @@ TEST(SavesFirst, IsAnExemptionAndPartOfTheCommandEvenBeyondNeeds) {
     EXPECT_EQ(run_with_options("", {"-v"}).out.find(exemption), std::string::npos);
     const CommandResult result = run_with_options("", {"--saves-first", "--beyond-needs", "-v"});
     EXPECT_HAS(result.out, exemption);
-    EXPECT_HAS(result.out, " --beyond-needs --saves-first ");
+    EXPECT_HAS(result.out, " --beyond-needs --saves-first\n");
 }
 
 TEST(SavesFirst, CannotChangeWithinACampaign) {
@@ -115,7 +115,7 @@ TEST(SavesFirst, IsRestoredFromTracesAndFolders) {
     for (const std::string& failure : saved) {
         const CommandResult replayed = with_hostile("options", replay_command, {failure, "-v"});
         EXPECT_HAS(replayed.out, "exempt: the order of actions");
-        EXPECT_HAS(replayed.out, " --beyond-needs --saves-first ");
+        EXPECT_HAS(replayed.out, " --beyond-needs --saves-first\n");
     }
 }
 
