@@ -134,8 +134,9 @@ TEST(Saving, OtherEncodingsAreRefusedAtTheirFirstByte) {
     using namespace std::string_literals;
     EXPECT_EQ(complaints("heal\nheal # caf\xE9\n"),
               "test.scenario:2: this file is not UTF-8 text: byte 16 is 0xE9; save it as UTF-8\n");
-    for (const auto& [text, place] : {std::pair{"\xFF\xFEh\0e\0"s, "byte 1 is 0xFF"},
-                                      {"h\0e\0"s, "byte 2 is 0x00"},
+    EXPECT_EQ(complaints("\xFF\xFEh\0e\0"s),
+              "test.scenario:1: this file is UTF-16 or UTF-32; save it as UTF-8\n");
+    for (const auto& [text, place] : {std::pair{"h\0e\0"s, "byte 2 is 0x00"},
                                       {"\0\0\0h"s, "byte 1 is 0x00"},
                                       {"\x1F\x8B\x08\0"s, "byte 2 is 0x8B"}})
         EXPECT_EQ(complaints(text),
