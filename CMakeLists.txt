@@ -72,7 +72,7 @@ set(openings ${PROJECT_BINARY_DIR}/scenarios/swarm/opening_texts.cpp)
 whitewater_write_openings(${openings})
 whitewater_layer(search
   FOLDER scenarios/adapters scenarios/advice scenarios/explain scenarios/export scenarios/harm
-    scenarios/report scenarios/shrink scenarios/swarm scenarios/triage
+    scenarios/report scenarios/shrink scenarios/swarm scenarios/triage scenarios/workers
   GENERATED ${openings} LINKS whitewater::scenarios whitewater::trace ${CMAKE_DL_LIBS})
 target_compile_definitions(whitewater_search PRIVATE WHITEWATER_VERSION="${PROJECT_VERSION}")
 find_path(TOMLPLUSPLUS_INCLUDE toml++/toml.h REQUIRED)  # only its headers are used

@@ -11,7 +11,7 @@ target_link_libraries(whitewater_tools
   PRIVATE whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_unite(whitewater_tools)
-# failed_assertion.cpp of the workers replaces this function of the C library, also for shared
+# campaign/runs/failed_assertion.cpp replaces this function of the C library, also for shared
 # objects that are loaded later.
 target_link_options(whitewater_tools INTERFACE
   LINKER:-u,__assert_fail LINKER:--export-dynamic-symbol=__assert_fail)

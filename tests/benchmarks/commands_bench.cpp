@@ -7,9 +7,9 @@
 #include "kv/cluster/workload.hpp"
 #include "kv/linearizability/checker.hpp"
 #include "kv/store/trace_schema.hpp"
+#include "scenarios/workers/keep_memory.hpp"
 #include "sim/base/check.hpp"
 #include "sim/trace/files/binary.hpp"
-#include "tools/whitewater/campaign/workers/keep_memory.hpp"
 
 namespace whitewater {
 namespace {
@@ -67,7 +67,7 @@ Figures commit_commands(std::uint32_t nodes, std::uint32_t window, Tracing traci
 void committed_commands(benchmark::State& state, Tracing tracing) {
     const auto nodes = static_cast<std::uint32_t>(state.range(0));
     const auto window = static_cast<std::uint32_t>(state.range(1));
-    tools::keep_memory_between_runs();  // as a worker of `whitewater run` does
+    programs::keep_memory_between_runs();  // as a worker of `whitewater run` does
     Figures sum;
     for ([[maybe_unused]] auto _ : state) {
         const Figures run = commit_commands(nodes, window, tracing);

@@ -24,7 +24,7 @@ const std::vector<Folders>& layers() {
         {"sim/trace/files/", "kv/"},
         {"scenarios/verdict/", "scenarios/explain/", "tools/importers/"},
         {"scenarios/run/", "scenarios/adapters/", "scenarios/export/"},
-        {"scenarios/swarm/", "scenarios/advice/"},
+        {"scenarios/swarm/", "scenarios/advice/", "scenarios/workers/"},
         {"scenarios/shrink/"},
         {"scenarios/harm/"},
         {"scenarios/report/"},
@@ -67,6 +67,7 @@ Folders libraries_of(std::string_view path) {
          {"gtest/", "rapidcheck", "whitewater/", "nlohmann/", "fcntl.h", "sys/stat.h", "unistd.h"}},
         {"scenarios/triage/project/", {"toml++/"}},
         {"scenarios/verdict/", {"nlohmann/"}},
+        {"scenarios/workers/", {""}},
         {"tools/", {""}},
         {"tests/", {""}},
     };

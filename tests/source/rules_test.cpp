@@ -60,13 +60,13 @@ TEST(DependencyRule, KeepsTheFoldersOfTheCommandLineInLayers) {
                     .empty();
     };
     EXPECT_TRUE(breaks("commands/run.cpp", "commands/explore.hpp"));
-    EXPECT_TRUE(breaks("campaign/workers/pool.cpp", "commands/commands.hpp"));
+    EXPECT_TRUE(breaks("campaign/runs/engine.cpp", "commands/commands.hpp"));
     EXPECT_TRUE(breaks("summary/junit.cpp", "campaign/summary.hpp"));
     EXPECT_TRUE(breaks("summary/junit.cpp", "traces/show.hpp"));
     EXPECT_TRUE(breaks("support/files.cpp", "adapters/guest.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "commands/commands.hpp"));
     EXPECT_FALSE(breaks("commands/run.cpp", "support/files.hpp"));
-    EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/workers/pool.hpp"));
+    EXPECT_FALSE(breaks("campaign/plan.cpp", "campaign/runs/engine.hpp"));
     EXPECT_FALSE(breaks("campaign/plan.cpp", "adapters/guest.hpp"));
     EXPECT_FALSE(breaks("main.cpp", "commands/commands.hpp"));
 }

@@ -22,7 +22,7 @@ bool counts_statements(const SimulationOptions& options) {
 }
 
 // Returns the task of `runs`, which also saves its coverage in the folder `counters` if it can.
-WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
+programs::WorkerTask with_coverage(const Runs& runs, const std::string& counters) {
     // The folder also tells --resume to go on counting.
     std::error_code reported_at_the_end;
     std::filesystem::create_directory(counters, reported_at_the_end);
@@ -55,7 +55,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
         return report_errors(errors);
 
     ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::meanwhile);
-    const WorkerTask task =
+    const programs::WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task)) return *code;
     const std::string resume_command =

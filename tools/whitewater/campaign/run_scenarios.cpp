@@ -104,7 +104,7 @@ class Runner final : RunSource {
     // Returns the request for all seeds of each scenario, whose results go to take(). A single run
     // is recorded at once if its trace will be needed, which saves repeating it.
     CampaignRequest campaign() {
-        std::vector<SeedRange> work;
+        std::vector<programs::SeedRange> work;
         for (std::size_t i = 0; i < options_.scenarios.size(); ++i)
             work.push_back({i, seeds_of(i).first, seeds_of(i).last});
         ScenarioTask task{run_options(options_), options_.twice};

@@ -28,7 +28,7 @@ constexpr Duration shrink_grace_period = seconds(20);
 // Counts the runs that the folder has logged, finishes their failures, and then executes the rest
 // of the plan. So a resumed search ends like one that never stopped. The workers get positions in
 // the plan in place of seeds. Returns an exit code only if the folder can't be read.
-std::optional<int> ResumableSearch::run(const WorkerTask& task, Observer observe) {
+std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observer observe) {
     observe_ = std::move(observe);
     const Result<ShardProgress> earlier =
         folder_.read_results(plan_, [this](RunRecord record) { count(record); });

@@ -27,7 +27,7 @@ class ResumableSearch {
     // `task` is Runs::task(), or a wrapper of it. `observe` sees each run before the pipeline does.
     // Returns an exit code if the folder can't be read.
     using Observer = std::function<void(const RunRecord&)>;
-    std::optional<int> run(const WorkerTask& task, Observer observe = {});
+    std::optional<int> run(const programs::WorkerTask& task, Observer observe = {});
 
     bool is_complete() const { return progress_.is_complete(plan_) || pipeline_.has_failed_fast(); }
     bool has_time_to_shrink() const;

@@ -5,10 +5,12 @@
 #include <csignal>
 #include <set>
 
-#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "scenarios/workers/pool.hpp"
 
 namespace whitewater::tools::persistent_workers_test {
 namespace {
+
+using namespace programs;
 
 // Answers with its process and the size of its input. Seed 101 never ends by itself, and dies when
 // it is recalled. At seed 200, its program ends.

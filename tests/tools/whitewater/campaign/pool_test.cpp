@@ -1,5 +1,5 @@
 // Tests that each seed gets exactly one outcome, whatever happens to the workers.
-#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "scenarios/workers/pool.hpp"
 
 #include <fcntl.h>
 #include <gtest/gtest.h>
@@ -19,6 +19,8 @@ extern "C" void __assert_fail(const char*, const char*, unsigned, const char*) n
 
 namespace whitewater::tools::pool_test {
 namespace {
+
+using namespace programs;
 
 Bytes bytes_of(const std::string& text) {
     const ByteView view = as_bytes(text);

@@ -13,6 +13,8 @@
 namespace whitewater::tools::scenario_task_test {
 namespace {
 
+using namespace programs;
+
 using scenarios::RunResult;
 using scenarios::Verdict;
 

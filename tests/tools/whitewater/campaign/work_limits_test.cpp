@@ -6,6 +6,8 @@
 namespace whitewater::tools::work_limits_test {
 namespace {
 
+using namespace programs;
+
 using scenarios::Cutoff;
 using scenarios::Shrunk;
 

@@ -13,9 +13,9 @@
 #include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/verdict/tally.hpp"
+#include "scenarios/workers/pool.hpp"
 #include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
-#include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -88,7 +88,7 @@ std::vector<scenarios::Exemption> keep_runnable_by_our_raft(
 // Reads the options whose values are counts.
 void read_counts(const Parsed& parsed, SimulationOptions& options,
                  std::vector<Diagnostic>& errors) {
-    options.jobs = available_cores();
+    options.jobs = programs::available_cores();
     if (parsed.has("jobs"))
         if (const auto jobs = count_of(parsed, "jobs", errors)) {
             if (*jobs == 0 || *jobs > max_jobs)
@@ -252,7 +252,7 @@ std::optional<int> fit_to_raft(SimulationOptions& options,
     }
     options.left_out = options.guest->keep_runnable(scenarios);
     if (options.guest->is_program())
-        options.persistent_workers = std::make_shared<PersistentWorkers>();
+        options.persistent_workers = std::make_shared<programs::PersistentWorkers>();
     return std::nullopt;
 }
 

@@ -13,9 +13,9 @@
 #include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/run.hpp"
 #include "scenarios/triage/project/project.hpp"
+#include "scenarios/workers/pool.hpp"
 #include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/options/seeds.hpp"
-#include "tools/whitewater/campaign/workers/pool.hpp"
 #include "tools/whitewater/summary/digest_output.hpp"
 #include "tools/whitewater/support/options.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
@@ -38,10 +38,11 @@ using scenarios::raft_option_in;
 struct SimulationOptions : VerdictOptions, DigestOptions {
     std::shared_ptr<Guest> guest;  // the Raft to test; null: ours
     std::shared_ptr<Guest> base;   // the version to compare `guest` with; may be null
-    std::shared_ptr<PersistentWorkers> persistent_workers;  // null unless the guest is a program
-    Guest::Terms terms;                                     // --beyond-needs and --saves-first
-    unsigned jobs = 1;                                      // the number of runs at the same time
-    std::function<bool()> is_interrupted;                   // called a few times per second
+    std::shared_ptr<programs::PersistentWorkers>
+        persistent_workers;                      // null unless the guest is a program
+    Guest::Terms terms;                          // --beyond-needs and --saves-first
+    unsigned jobs = 1;                           // the number of runs at the same time
+    std::function<bool()> is_interrupted;        // called a few times per second
     bool twice = false;                          // run each seed twice and compare the runs
     std::vector<scenarios::Exemption> left_out;  // the scenarios that the Raft can't run
     std::string upgrade_from;                    // names the old version, which choose_raft() opens

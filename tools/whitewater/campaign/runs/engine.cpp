@@ -15,9 +15,9 @@ namespace whitewater::tools {
 
 namespace {
 
-bool was_killed_from_outside(const Outcome& outcome) {
-    const std::optional<Death>& death = outcome.death;
-    return death && death->cause == Death::Cause::signal && death->code == SIGKILL;
+bool was_killed_from_outside(const programs::Outcome& outcome) {
+    const std::optional<programs::Death>& death = outcome.death;
+    return death && death->cause == programs::Death::Cause::signal && death->code == SIGKILL;
 }
 
 // Turns a finding "exit" into an interruption. At a time limit, Slurm and systemd send SIGTERM to
@@ -39,7 +39,7 @@ void print_about_run(const CampaignRequest& campaign, const RunId& run, const st
     print_err("seed {} of {} {}\n", run.seed, campaign.scenario_of(run).source.file, text);
 }
 
-void report_slow_seed(const CampaignRequest& campaign, const SlowSeed& slow) {
+void report_slow_seed(const CampaignRequest& campaign, const programs::SlowSeed& slow) {
     if (slow.running < campaign.slow_run_after) return;
     print_about_run(
         campaign, campaign.run_of({slow.seed, slow.scenario}),
@@ -49,14 +49,15 @@ void report_slow_seed(const CampaignRequest& campaign, const SlowSeed& slow) {
 
 // Prints what an adapter in a shared object has printed, because people debug it that way. The
 // output of a separate program is only stored with its failures.
-void pass_on_output(const Outcome& outcome, const Guest* guest) {
+void pass_on_output(const programs::Outcome& outcome, const Guest* guest) {
     const std::string& output = outcome.death ? outcome.death->output : outcome.output;
     if (!output.empty() && (guest == nullptr || !guest->is_program())) print_err_bytes(output);
 }
 
 // Returns the answer for a run that killed its worker. The findings before the crash were lost with
 // the worker, so this repeats the run up to that point in another one.
-ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario, const Outcome& outcome,
+ScenarioAnswer answer_up_to_death(const scenarios::Scenario& scenario,
+                                  const programs::Outcome& outcome,
                                   const SimulationOptions& options,
                                   scenarios::SeparationScope reach) {
     const auto attempt = [&](const scenarios::RunOptions& attempt_options) {
@@ -82,22 +83,24 @@ void drop_lesser_advice(ScenarioAnswer& answer) {
 
 // Returns how many workers to start at first: one for each 32 runs. With fewer runs, a worker's
 // program may take longer to start than to run them.
-unsigned workers_worth_starting(const std::vector<SeedRange>& work) {
+unsigned workers_worth_starting(const std::vector<programs::SeedRange>& work) {
     constexpr std::uint64_t runs_per_worker = 32;
     constexpr std::uint64_t plenty = 1'000'000;  // so the sum can't overflow
     std::uint64_t runs = 0;
-    for (const SeedRange& seeds : work) runs += std::min(seeds.last - seeds.first, plenty) + 1;
+    for (const programs::SeedRange& seeds : work)
+        runs += std::min(seeds.last - seeds.first, plenty) + 1;
     return static_cast<unsigned>((std::min(runs, plenty) + runs_per_worker - 1) / runs_per_worker);
 }
 
 // Returns the pool for the campaign's runs. It uses the persistent workers, if the options have
 // any.
-Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
-    PoolOptions pool_options{
-        .jobs = options.jobs,
-        .is_interrupted = options.is_interrupted,
-        .report = campaign.show_progress,
-        .report_slow = [&campaign](const SlowSeed& slow) { report_slow_seed(campaign, slow); }};
+programs::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
+    programs::PoolOptions pool_options{.jobs = options.jobs,
+                                       .is_interrupted = options.is_interrupted,
+                                       .report = campaign.show_progress,
+                                       .report_slow = [&campaign](const programs::SlowSeed& slow) {
+                                           report_slow_seed(campaign, slow);
+                                       }};
     if (options.persistent_workers == nullptr) return {campaign.work, campaign.task, pool_options};
     options.persistent_workers->set_task(persistent_task(run_options(options), campaign.task));
     pool_options.jobs_at_first = workers_worth_starting(campaign.work);
@@ -112,16 +115,16 @@ Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) 
 // workers/worker.hpp explains how the seeds get to the workers.
 void run_campaign(const CampaignRequest& campaign, const SimulationOptions& options,
                   std::vector<Duration>& times) {
-    Pool pool = pool_of(campaign, options);
+    programs::Pool pool = pool_of(campaign, options);
     // The scenario and ID of each failure that was already checked in a process of its own.
     std::set<std::pair<std::size_t, std::string>> confirmed;
     for (AfterRun next = AfterRun::run; next != AfterRun::nothing;) {
         const Stopwatch waited;
-        std::optional<Outcome> outcome = pool.next();
+        std::optional<programs::Outcome> outcome = pool.next();
         if (!outcome) return;
         if (was_killed_from_outside(*outcome))
-            outcome = outcome_alone(campaign.task,
-                                    {outcome->scenario, outcome->seed, options.is_interrupted});
+            outcome = programs::outcome_alone(
+                campaign.task, {outcome->scenario, outcome->seed, options.is_interrupted});
         const RunId run = campaign.run_of({outcome->seed, outcome->scenario});
         pass_on_output(*outcome, options.guest.get());
         // With `has_slept`, the pool has already repeated the seed, and this is the second try.

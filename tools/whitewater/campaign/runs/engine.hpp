@@ -15,8 +15,8 @@ enum class AfterRun : std::uint8_t { run, scenario, nothing };
 
 // The runs to execute, and the callbacks through which a command gets their results.
 struct CampaignRequest {
-    std::vector<SeedRange> work;
-    WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
+    std::vector<programs::SeedRange> work;
+    programs::WorkerTask task;  // runs a seed, and returns a ScenarioAnswer as bytes
     std::function<scenarios::Scenario(const RunId&)> scenario_of;  // with the seed of the run
     // Gets each result, even after Ctrl-C.
     std::function<AfterRun(const RunId&, ScenarioAnswer)> take;

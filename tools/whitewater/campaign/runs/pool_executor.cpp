@@ -22,7 +22,7 @@ constexpr std::uint64_t persistent_batch = 2;
 }  // namespace
 
 RunResult result_in_new_process(const Scenario& scenario, const SimulationOptions& options) {
-    const Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
+    const programs::Assignment assignment{0, scenario.setup.seed, options.is_interrupted};
     RunResult result = run_alone({scenario}, {run_options(options)}, assignment).result;
     result.raft = options.raft();
     return result;
@@ -30,15 +30,16 @@ RunResult result_in_new_process(const Scenario& scenario, const SimulationOption
 
 // Returns a pool that runs each scenario with its own seed. The "seeds" that the pool counts are
 // indices into `scenarios`. REQUIRES: `scenarios` isn't empty, and outlives the pool.
-Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
-    const std::vector<SeedRange> work{{0, 0, scenarios.size() - 1}};
-    PoolOptions pool_options{.jobs = options_.jobs,
-                             .batch = scenarios_per_batch,
-                             .report = [this](const Activity&) { report_(); }};
+programs::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
+                                      const ScenarioTask& task) {
+    const std::vector<programs::SeedRange> work{{0, 0, scenarios.size() - 1}};
+    programs::PoolOptions pool_options{.jobs = options_.jobs,
+                                       .batch = scenarios_per_batch,
+                                       .report = [this](const Activity&) { report_(); }};
     // The limits on the work don't end a recording, but Ctrl-C does.
     pool_options.is_interrupted = options_.is_interrupted;
     if (!task.is_recorded) pool_options.is_interrupted = [this] { return is_interrupted(); };
-    if (PersistentWorkers* workers = options_.persistent_workers.get()) {
+    if (programs::PersistentWorkers* workers = options_.persistent_workers.get()) {
         // These workers may have been forked before `scenarios` existed, so each run is sent to
         // them as an input. No run comes without one, so the task for a search stays empty.
         if (!workers->has_task()) workers->set_task(persistent_task(run_options(options_), {}));
@@ -48,8 +49,9 @@ Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios, const Scenar
         };
         return {work, *workers, pool_options};
     }
-    const WorkerTask run_seed = task_of(scenarios, task);
-    const WorkerTask run_scenario = [&scenarios, run_seed](const Assignment& assignment) {
+    const programs::WorkerTask run_seed = task_of(scenarios, task);
+    const programs::WorkerTask run_scenario = [&scenarios,
+                                               run_seed](const programs::Assignment& assignment) {
         const std::uint64_t index = assignment.seed;
         return run_seed({index, scenarios[index].setup.seed, assignment.should_stop});
     };
@@ -65,8 +67,8 @@ void PoolExecutor::run(const std::vector<Scenario>& scenarios, const Bounds& bou
     ScenarioTask task{tools::run_options(options_)};
     task.options.max_events = std::min(task.options.max_events, bounds.events);
     task.options.until = bounds.time;
-    Pool pool = pool_for(scenarios, task);
-    while (const std::optional<Outcome> outcome = pool.next()) {
+    programs::Pool pool = pool_for(scenarios, task);
+    while (const std::optional<programs::Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result)) return;
         // `outcome->seed` is an index, which answer_of() takes for the seed if the worker has died.
@@ -112,7 +114,7 @@ bool PoolExecutor::is_applicable(const Scenario& scenario) const {
 sim::Trace PoolExecutor::record(const Scenario& scenario) {
     const std::vector<Scenario> only{scenario};
     const ScenarioTask task{.options = run_options(options_), .is_recorded = true};
-    Outcome outcome = *pool_for(only, task).next();
+    programs::Outcome outcome = *pool_for(only, task).next();
     outcome.seed = scenario.setup.seed;
     const Bytes binary = trace_of(outcome, only, task.options);
     return binary.empty() ? sim::Trace() : trace_in(binary);

@@ -52,7 +52,8 @@ class PoolExecutor : public scenarios::Executor {
     std::uint64_t events_for_other_seeds() const override;
 
   private:
-    Pool pool_for(const std::vector<scenarios::Scenario>& scenarios, const ScenarioTask& task);
+    programs::Pool pool_for(const std::vector<scenarios::Scenario>& scenarios,
+                            const ScenarioTask& task);
     void count(const scenarios::RunResult& result);
 
     SimulationOptions options_;

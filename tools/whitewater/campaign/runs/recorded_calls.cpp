@@ -11,8 +11,8 @@
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/result_bytes.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -42,7 +42,8 @@ std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
 
 // Returns the death or the internal error that ended a repetition of the `original` run, unless the
 // original ended in the same way.
-std::optional<Finding> unexpected_end(const Outcome& repetition, const RunResult& original) {
+std::optional<Finding> unexpected_end(const programs::Outcome& repetition,
+                                      const RunResult& original) {
     const RunResult repeated = answer_of(repetition).result;
     if (!repetition.death && repeated.verdict != scenarios::Verdict::internal_error)
         return std::nullopt;
@@ -75,27 +76,27 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> only_scenario{run.scenario};
-    const WorkerTask tapped = task_of(
+    const programs::WorkerTask tapped = task_of(
         only_scenario,
         {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
              append_call_part(calls.file(), part);
          }});
     // The pool repeats a run that seemed to hang in a sleep, so drop the calls of the first try.
-    const WorkerTask task = [&](const Assignment& assignment) {
+    const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
         CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
         return tapped(assignment);
     };
-    const Assignment assignment{0, run.scenario.setup.seed, is_grace_over};
-    Outcome outcome = outcome_alone(task, assignment);
+    const programs::Assignment assignment{0, run.scenario.setup.seed, is_grace_over};
+    programs::Outcome outcome = programs::outcome_alone(task, assignment);
     const auto was_stopped = [&] {
         return is_interrupted() && was_interrupted(answer_of(outcome).result);
     };
     if (was_stopped()) return std::nullopt;
     run.calls = call_parts_in(calls);
     if (const std::optional<Finding> first_end = unexpected_end(outcome, run.result)) {
-        const WorkerTask untapped =
+        const programs::WorkerTask untapped =
             task_of(only_scenario, {.options = options, .is_recorded = true});
-        outcome = outcome_alone(untapped, assignment);
+        outcome = programs::outcome_alone(untapped, assignment);
         if (was_stopped()) return std::nullopt;
         const std::optional<Finding> second_end = unexpected_end(outcome, run.result);
         // The adapter may crash in code that only a recorded run reaches, such as its logging. That

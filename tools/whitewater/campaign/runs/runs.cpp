@@ -21,7 +21,7 @@
 #include "scenarios/triage/project/retry.hpp"
 #include "sim/trace/trace.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/campaign/runs/result_bytes.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -109,7 +109,7 @@ bool is_measured(std::uint64_t seed) {
 
 // Like simulate(), but the answer's field `trace` has the features that worked, for record_of().
 ScenarioAnswer simulate_with_features(const Scenario& scenario, ScenarioTask task,
-                                      const Assignment& assignment) {
+                                      const programs::Assignment& assignment) {
     FeatureUseSink features(nullptr);
     task.options.recording = &features;
     ScenarioAnswer answer = simulate(scenario, task, assignment);
@@ -211,9 +211,10 @@ RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) {
 
 // An adapter saves its counters after each run, because the next one may kill it. A program learns
 // the folder before its first run, so that it can also save them when it panics.
-WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
-                           const std::string& counters) {
-    return [task, guest, counters](const Assignment& assignment) {
+programs::WorkerTask saving_coverage(const programs::WorkerTask& task,
+                                     const std::shared_ptr<Guest>& guest,
+                                     const std::string& counters) {
+    return [task, guest, counters](const programs::Assignment& assignment) {
         if (guest->is_program() && activity().program == Activity::Program::none)
             guest->save_coverage(counters);
         Bytes answer = task(assignment);
@@ -263,7 +264,7 @@ Scenario Runs::scenario(const RunId& run) const {
 }
 
 ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptions& options,
-                             const Assignment& assignment) const {
+                             const programs::Assignment& assignment) const {
     ScenarioTask task{
         .options = options, .wants_ingredients = true, .counts_situations = counts_situations};
     // The budgets assume that all servers have the same settings.
@@ -289,8 +290,8 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
     return answer;
 }
 
-WorkerTask Runs::task() const {
-    return [this](const Assignment& assignment) {
+programs::WorkerTask Runs::task() const {
+    return [this](const programs::Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
         const Scenario drawn = scenario(run);
         ScenarioAnswer latest_failed;

@@ -48,8 +48,9 @@ struct RunRecord {
 RunRecord record_of(const RunId& run, const ScenarioAnswer& answer);
 
 // Returns a task that also lets the guest save its coverage in the folder `counters`.
-WorkerTask saving_coverage(const WorkerTask& task, const std::shared_ptr<Guest>& guest,
-                           const std::string& counters);
+programs::WorkerTask saving_coverage(const programs::WorkerTask& task,
+                                     const std::shared_ptr<Guest>& guest,
+                                     const std::string& counters);
 
 class Runs {
   public:
@@ -64,7 +65,7 @@ class Runs {
 
     // Returns the task for the workers. In place of a seed, it takes the run's number in the
     // campaign.
-    WorkerTask task() const;
+    programs::WorkerTask task() const;
     RunRecord record_of(const RunId& run, const ScenarioAnswer& answer) const;
 
     scenarios::SeparationScope reach = scenarios::SeparationScope::as_run;
@@ -73,7 +74,7 @@ class Runs {
   private:
     ScenarioAnswer attempt(const scenarios::Scenario& scenario,
                            const scenarios::RunOptions& options,
-                           const Assignment& assignment) const;
+                           const programs::Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
     bool is_drawn(const RunId& run) const;
     bool notes_features(std::uint64_t seed) const;

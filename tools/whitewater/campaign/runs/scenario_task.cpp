@@ -14,7 +14,7 @@
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/binary.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/campaign/runs/result_bytes.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 
 namespace whitewater::tools {
@@ -69,7 +69,7 @@ RunResult run_scenario(const Scenario& scenario, const RunOptions& options, RunF
 // the faults and features of a failed run, and the situations. Each of these needs a sink for the
 // events. The sinks form a chain: each new one passes the events on to the previous `recording`.
 ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const ScenarioTask& task,
-                            const Assignment& assignment) {
+                            const programs::Assignment& assignment) {
     sim::Trace trace;
     std::optional<sim::BinaryRecording> recording;
     RunOptions options = task.options;
@@ -103,7 +103,7 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
 // its cost. So a search first tries a single pass, and starts over only if the audit finds
 // something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
-                        const Assignment& assignment) {
+                        const programs::Assignment& assignment) {
     if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
     if (task.wants_ingredients && !task.is_recorded) {
         ScenarioAnswer answer =
@@ -155,8 +155,8 @@ Bytes to_bytes(const ScenarioAnswer& answer) {
     return bytes;
 }
 
-WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
-    return [&scenarios, task](const Assignment& assignment) {
+programs::WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& task) {
+    return [&scenarios, task](const programs::Assignment& assignment) {
         const Scenario& scenario = scenarios[assignment.scenario];
         // A violation that the scenario expects is no failure, so it isn't worth more runs.
         if (!task.reach || scenario.setup.must)
@@ -172,7 +172,7 @@ WorkerTask task_of(const std::vector<Scenario>& scenarios, const ScenarioTask& t
 
 // Decodes what to_bytes() wrote in the worker. A dead worker has sent nothing, so its result is
 // made from the activity that it left in shared memory.
-ScenarioAnswer answer_of(const Outcome& outcome) {
+ScenarioAnswer answer_of(const programs::Outcome& outcome) {
     ScenarioAnswer answer;
     if (!outcome.death.has_value()) {
         Reader reader(outcome.answer);
@@ -190,7 +190,8 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
         return answer;
     }
     const Activity& activity = outcome.death->activity;
-    RunResult& result = answer.result = result_with(finding_for(*outcome.death), outcome.seed);
+    RunResult& result = answer.result =
+        result_with(programs::finding_for(*outcome.death), outcome.seed);
     result.standard_error = outcome.death->output;
     result.figures.ended = activity.now;
     // recover_lost_findings() ends its repetition of the run at this step.
@@ -200,8 +201,8 @@ ScenarioAnswer answer_of(const Outcome& outcome) {
 }
 
 ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioTask& task,
-                         const Assignment& assignment) {
-    const Outcome outcome = outcome_alone(task_of(scenarios, task), assignment);
+                         const programs::Assignment& assignment) {
+    const programs::Outcome outcome = programs::outcome_alone(task_of(scenarios, task), assignment);
     ScenarioAnswer answer = answer_of(outcome);
     // A worker that survived has already ranked its findings. Ranking them again would put a mere
     // wrong step, which `raft audit on` reports, before a broken rule of Raft.
@@ -212,27 +213,28 @@ ScenarioAnswer run_alone(const std::vector<Scenario>& scenarios, const ScenarioT
 }
 
 Bytes trace_of(const std::vector<Scenario>& scenarios, const RunOptions& options,
-               const Assignment& assignment) {
-    const WorkerTask whole = task_of(scenarios, {.options = options, .is_recorded = true});
-    return trace_of(outcome_alone(whole, assignment), scenarios, options);
+               const programs::Assignment& assignment) {
+    const programs::WorkerTask whole =
+        task_of(scenarios, {.options = options, .is_recorded = true});
+    return trace_of(programs::outcome_alone(whole, assignment), scenarios, options);
 }
 
 // Returns the recorded trace. A worker that died took its trace with it, so this records the run
 // again, and ends it just before the fatal event.
-Bytes trace_of(const Outcome& outcome, const std::vector<Scenario>& scenarios,
+Bytes trace_of(const programs::Outcome& outcome, const std::vector<Scenario>& scenarios,
                const RunOptions& options) {
     ScenarioAnswer answer = answer_of(outcome);
     if (was_interrupted(answer.result)) return {};
     if (!outcome.death.has_value()) return std::move(answer.trace);
-    const Death& death = *outcome.death;
+    const programs::Death& death = *outcome.death;
     if (death.activity.steps == 0) return {};
     ScenarioTask partial{.options = options, .is_recorded = true};
     partial.options.watch = [&death](const kv::Cluster& cluster) {
         if (cluster.world().steps() >= death.activity.steps)
-            throw EndOfRecording{finding_for(death)};
+            throw EndOfRecording{programs::finding_for(death)};
     };
-    const Assignment assignment{outcome.scenario, outcome.seed, is_grace_over};
-    answer = answer_of(outcome_alone(task_of(scenarios, partial), assignment));
+    const programs::Assignment assignment{outcome.scenario, outcome.seed, is_grace_over};
+    answer = answer_of(programs::outcome_alone(task_of(scenarios, partial), assignment));
     return was_interrupted(answer.result) ? Bytes() : std::move(answer.trace);
 }
 
@@ -251,8 +253,9 @@ Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioT
 
 // Reads the values in the order in which encode_persistent_run() writes them, and runs that
 // scenario. Only the runs of the campaign itself come without an input, and `search` runs those.
-WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask search) {
-    return [options, search = std::move(search)](const Assignment& assignment) {
+programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
+                                     programs::WorkerTask search) {
+    return [options, search = std::move(search)](const programs::Assignment& assignment) {
         if (assignment.input.empty()) return search(assignment);
         Reader reader(assignment.input);
         const auto text = read_value<std::string>(reader);
@@ -266,7 +269,7 @@ WorkerTask persistent_task(const scenarios::RunOptions& options, WorkerTask sear
         if (parsed) {
             const std::vector<scenarios::Scenario> only{parsed.value()};
             // The pool's "seed" is only an index here. The real seed is in the scenario's text.
-            const Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
+            const programs::Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
             return task_of(only, task)(own_seed);
         }
         // The search for a failure's consequences varies settings without checking that the steps
@@ -301,14 +304,15 @@ std::string outcome_of(const RunResult& result) {
 // repetition shows more, it replaces `result`. Returns the faults and features that the run had.
 scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario,
                                              scenarios::RunOptions options,
-                                             const Assignment& assignment, RunResult& result) {
+                                             const programs::Assignment& assignment,
+                                             RunResult& result) {
     const std::uint64_t steps = result.figures.steps;
     // Another verdict means Ctrl-C or a kill from outside. Before the first step, nothing was lost.
     if (result.verdict != Verdict::safety || steps == 0) return {};
     options.abort = {steps, result.findings.front()};
     const ScenarioTask task{.options = std::move(options), .wants_ingredients = true};
-    const Outcome repetition =
-        outcome_alone(task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
+    const programs::Outcome repetition = programs::outcome_alone(
+        task_of({scenario}, task), {0, assignment.seed, assignment.should_stop});
     ScenarioAnswer answer = answer_of(repetition);
     RunResult& repeated = answer.result;
     // Without its earlier findings, the run must not be logged, so that --resume repeats it.
@@ -335,7 +339,7 @@ scenarios::Ingredients recover_lost_findings(const scenarios::Scenario& scenario
 // global counter may fail as the fifth run of a process, and pass as the first. The seed alone
 // wouldn't reproduce that, so `result` gets a finding that says so.
 void confirm_in_new_process(const std::vector<scenarios::Scenario>& scenarios,
-                            const ScenarioTask& task, const Assignment& assignment,
+                            const ScenarioTask& task, const programs::Assignment& assignment,
                             RunResult& result) {
     if (was_interrupted(result)) return;
     const RunResult alone = run_alone(scenarios, task, assignment).result;

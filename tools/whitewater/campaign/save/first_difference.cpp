@@ -25,10 +25,10 @@
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
+#include "scenarios/workers/pool.hpp"
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/workers/pool.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
+#include "tools/whitewater/campaign/runs/result_bytes.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
@@ -397,15 +397,15 @@ class SideBySideRun {
     // version crashes the worker in a call, the run is repeated, and only the old one gets that
     // call.
     std::optional<DifferingCall> find(std::uint64_t lenient_from) {
-        const WorkerTask task = [&](const Assignment& assignment) {
+        const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
             return answer(lenient_from, assignment);
         };
-        const Assignment assignment{0, scenario_.setup.seed, is_grace_over};
+        const programs::Assignment assignment{0, scenario_.setup.seed, is_grace_over};
         fatal_call_ = 0;  // none, because calls count from 1
-        Outcome outcome = outcome_alone(task, assignment);
+        programs::Outcome outcome = programs::outcome_alone(task, assignment);
         if (outcome.death) {
             fatal_call_ = counter_.count();
-            outcome = outcome_alone(task, assignment);
+            outcome = programs::outcome_alone(task, assignment);
         }
         if (outcome.death || outcome.answer.empty()) return std::nullopt;
         Reader reader(outcome.answer);
@@ -419,7 +419,7 @@ class SideBySideRun {
   private:
     // Runs in the worker: simulates the scenario with both versions side by side. Returns the first
     // difference as find() reads it, or no bytes if there is none.
-    Bytes answer(std::uint64_t lenient_from, const Assignment& assignment) const {
+    Bytes answer(std::uint64_t lenient_from, const programs::Assignment& assignment) const {
         sim::Trace trace;  // without one, adapters don't log
         std::uint64_t calls = 0;
         sim::Record event;

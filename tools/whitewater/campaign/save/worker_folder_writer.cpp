@@ -171,8 +171,8 @@ Bytes WorkerFolderWriter::record(scenarios::RecordedRun& run) {
 
 void WorkerFolderWriter::repeat(const scenarios::Scenario& scenario, scenarios::FoundFiles& files) {
     const std::vector<scenarios::Scenario> alone{scenario};
-    outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
-                  {0, scenario.setup.seed, is_grace_over});
+    programs::outcome_alone(task_of(alone, {.options = files.watching(run_options(options_))}),
+                            {0, scenario.setup.seed, is_grace_over});
     is_cut_short_ |= is_grace_over();
 }
 

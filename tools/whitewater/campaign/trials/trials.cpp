@@ -13,8 +13,8 @@
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/runs/result_bytes.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
-#include "tools/whitewater/campaign/workers/result_bytes.hpp"
 
 namespace whitewater::tools {
 
@@ -99,7 +99,7 @@ Trials::Trials(std::shared_ptr<Guest> version, OriginalRunLookup original_of,
       original_of_(std::move(original_of)),
       options_(std::move(options)),
       show_progress_(std::move(show_progress)),
-      task_([this](const Assignment& assignment) { return answer(assignment); }) {
+      task_([this](const programs::Assignment& assignment) { return answer(assignment); }) {
     persistent_.set_task(task_);
 }
 
@@ -143,7 +143,7 @@ Trials::Prepared Trials::prepare(const Trial& trial) const {
     return {std::move(scenario), std::move(trial_options), lacks_steps};
 }
 
-Bytes Trials::answer(const Assignment& assignment) const {
+Bytes Trials::answer(const programs::Assignment& assignment) const {
     Reader reader(assignment.input);
     const auto [scenario, options, lacks_steps] = prepare(read_value<Trial>(reader));
     if (!why_cannot_run(version_->raft(), scenario).empty()) return to_bytes(ScenarioAnswer());
@@ -159,16 +159,16 @@ Bytes Trials::answer(const Assignment& assignment) const {
 // forked before it was chosen. The pool's "seeds" are indices into `trials`.
 std::vector<RunResult> Trials::run(const std::vector<Trial>& trials) {
     if (trials.empty() || options_.is_interrupted()) return {};
-    const std::vector<SeedRange> work{{0, 0, trials.size() - 1}};
-    const PoolOptions pool_options{
+    const std::vector<programs::SeedRange> work{{0, 0, trials.size() - 1}};
+    const programs::PoolOptions pool_options{
         .jobs = options_.jobs,
         .is_interrupted = options_.is_interrupted,
         .report = [this](const Activity&) { show_progress_(); },
         .input_of = [&trials](std::uint64_t i) { return serialized(trials[i]); }};
-    Pool pool = version_->is_program() ? Pool(work, persistent_, pool_options)
-                                       : Pool(work, task_, pool_options);
+    programs::Pool pool = version_->is_program() ? programs::Pool(work, persistent_, pool_options)
+                                                 : programs::Pool(work, task_, pool_options);
     std::vector<RunResult> results;
-    while (const std::optional<Outcome> outcome = pool.next()) {
+    while (const std::optional<programs::Outcome> outcome = pool.next()) {
         RunResult result = answer_of(*outcome).result;
         if (was_interrupted(result) || options_.is_interrupted()) break;
         // The findings before the crash were lost with the worker, and the trial may be about one

@@ -50,14 +50,14 @@ class Trials final : public scenarios::RaftVersion {
     };
 
     Prepared prepare(const scenarios::Trial& trial) const;
-    Bytes answer(const Assignment& assignment) const;
+    Bytes answer(const programs::Assignment& assignment) const;
 
     std::shared_ptr<Guest> version_;
     OriginalRunLookup original_of_;
     SimulationOptions options_;
     std::function<void()> show_progress_;
-    WorkerTask task_;
-    PersistentWorkers persistent_;  // used only if the version is a separate program
+    programs::WorkerTask task_;
+    programs::PersistentWorkers persistent_;  // used only if the version is a separate program
     bool has_lost_worker_ = false;
 };
 

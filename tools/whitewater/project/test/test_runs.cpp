@@ -53,7 +53,7 @@ SimulationOptions options_of_example(const TestPlan& test, const KeptExample& ex
     if (options.persistent_workers &&
         (options.guest != test.options.guest || options.strict != test.options.strict ||
          options.fail_on != test.options.fail_on))
-        options.persistent_workers = std::make_shared<PersistentWorkers>();
+        options.persistent_workers = std::make_shared<programs::PersistentWorkers>();
     return options;
 }
 
@@ -207,7 +207,7 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
 // violate` line that no seed fulfills.
 void TestRuns::run_scenarios() {
     const std::vector<Scenario>& files = test_.scenarios;
-    std::vector<SeedRange> work;
+    std::vector<programs::SeedRange> work;
     for (std::size_t i = 0; i < files.size(); ++i) {
         const Seeds own = own_seeds(files[i]);
         // A `must violate` line holds only for its own seeds, so the profile can't replace them.

@@ -100,7 +100,8 @@ void print_err_bytes(std::string_view bytes) {
 
 void flush_output() {
     errno = 0;
-    if (std::fflush(stdout) != 0) note_error(losses.out);
+    // The start of a worker flushes, too, and ignores the result.
+    if (std::fflush(stdout) != 0 || std::ferror(stdout) != 0) note_error(losses.out);
 }
 
 void print_unwritten(std::string_view problem) {

@@ -1,5 +1,5 @@
 // Starts, watches, and kills worker processes.
-#include "tools/whitewater/campaign/workers/worker.hpp"
+#include "scenarios/workers/worker.hpp"
 
 #include <fcntl.h>
 #include <stdio_ext.h>
@@ -20,11 +20,10 @@
 #include <system_error>
 
 #include "scenarios/adapters/transport/process_tree.hpp"
-#include "tools/whitewater/campaign/workers/keep_memory.hpp"
-#include "tools/whitewater/campaign/workers/stack.hpp"
-#include "tools/whitewater/support/output/print.hpp"
+#include "scenarios/workers/keep_memory.hpp"
+#include "scenarios/workers/stack.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -70,7 +69,7 @@ Bytes answer_or_abort(const WorkerTask& task, const Assignment& assignment) noex
 std::int64_t output_to_keep(const Activity& activity) {
     constexpr std::int64_t bytes_of_program_log = 64 << 10;
     if (activity.program != Activity::Program::none) return bytes_of_program_log;
-    return programs::CapturedOutput::bytes_kept_at_each_end;
+    return CapturedOutput::bytes_kept_at_each_end;
 }
 
 }  // namespace
@@ -99,7 +98,7 @@ Worker::Worker(const WorkerTask& task) {
     if (memory != MAP_FAILED) {
         shared_ = new (memory) SharedState;
         prepare_stack_walks();
-        flush_output();  // or the worker would have the same text in its buffer
+        std::fflush(stdout);  // or the worker would have the same text in its buffer
         process_ = ::fork();
     }
     if (process_ == 0) {
@@ -277,7 +276,7 @@ void Worker::request_stop() {
 void Worker::kill(Death::Cause cause) {
     if (death().has_value()) return;
     killed_for_ = cause;
-    const programs::Descendants programs = programs::descendants_of(process_);
+    const Descendants programs = descendants_of(process_);
     ::kill(process_, SIGKILL);  // first, or it would report that its programs crashed
     for (const pid_t program : programs.processes) ::kill(program, SIGKILL);
 }
@@ -324,17 +323,17 @@ std::optional<Death::Cause> Worker::hang(const HangLimits& limits) {
         return std::nullopt;
     }
     if (cpu_time() - cpu_at_step_ >= limits.busy) return Death::Cause::hang;
-    if (!programs::is_asleep(process_)) return std::nullopt;
+    if (!is_asleep(process_)) return std::nullopt;
 
     // A sleeping worker may be waiting for the adapter's program, so see what that is doing.
-    const programs::Descendants programs = programs::descendants_of(process_);
+    const Descendants programs = descendants_of(process_);
     if (!programs_cpu_at_step_) programs_cpu_at_step_ = programs.cpu_time;
     if (programs.cpu_time - *programs_cpu_at_step_ >= limits.busy_programs)
         return Death::Cause::hang;
-    if (std::all_of(programs.processes.begin(), programs.processes.end(), programs::is_asleep))
+    if (std::all_of(programs.processes.begin(), programs.processes.end(), is_asleep))
         idle_ += std::min(since_check, longest_interval);
     if (idle_ >= limits.idle) return Death::Cause::sleep;
     return std::nullopt;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

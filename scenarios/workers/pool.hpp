@@ -20,9 +20,9 @@
 #include <utility>
 #include <vector>
 
-#include "tools/whitewater/campaign/workers/worker.hpp"
+#include "scenarios/workers/worker.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // Workers that outlive their pool, so that the programs which they have started stay alive.
 //
@@ -159,4 +159,4 @@ class Pool {
     std::optional<std::chrono::steady_clock::time_point> interrupted_;
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

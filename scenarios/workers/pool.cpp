@@ -1,5 +1,5 @@
 // Distributes seeds to worker processes.
-#include "tools/whitewater/campaign/workers/pool.hpp"
+#include "scenarios/workers/pool.hpp"
 
 #include <poll.h>
 #include <sched.h>
@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -218,4 +218,4 @@ void Pool::add_outcome(Batch& batch, Worker::Answer answer, std::optional<Death>
     if (!batch.is_complete) ++batch.rest.first;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

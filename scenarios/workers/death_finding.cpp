@@ -11,10 +11,10 @@
 #include "raft/invariants/safety/old_signatures.hpp"
 #include "scenarios/verdict/findings/crash.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/workers/worker.hpp"
 #include "sim/base/text.hpp"
-#include "tools/whitewater/campaign/runs/scenario_task.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 using scenarios::CrashReport;
 using scenarios::Finding;
@@ -208,4 +208,4 @@ Finding finding_for(const Death& death) {
     return finding;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

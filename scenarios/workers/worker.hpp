@@ -58,10 +58,11 @@
 #include <vector>
 
 #include "scenarios/adapters/captured_output.hpp"
+#include "scenarios/verdict/findings/verdict.hpp"
 #include "sim/base/activity.hpp"
 #include "sim/base/bytes.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 // Seeds of one scenario, both ends inclusive.
 struct SeedRange {
@@ -105,6 +106,10 @@ struct Death {
     std::string output{};                   // what it printed since its last answer
     std::vector<std::string> top_frames{};  // the functions at the top of its stack
 };
+
+// Returns the finding for a worker's death: "crash", "assertion", "exit", "hang", "lost", or
+// "interrupted". "lost" means that somebody else killed the worker, so the seed has no result.
+scenarios::Finding finding_for(const Death& death);
 
 // Limits on the time for one event.
 struct HangLimits {
@@ -169,7 +174,7 @@ class Worker {
     void send_orders();
     std::chrono::nanoseconds cpu_time() const;
 
-    programs::CapturedOutput output_;
+    CapturedOutput output_;
     SharedState* shared_ = nullptr;  // shared with the process
     pid_t process_ = -1;
     int socket_ = -1;  // each process has one end
@@ -186,4 +191,4 @@ class Worker {
     Clock::time_point last_check_ = Clock::now();
 };
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs

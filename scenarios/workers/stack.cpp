@@ -1,5 +1,5 @@
 // Walks the stack in a signal handler, and looks its addresses up in ELF files.
-#include "tools/whitewater/campaign/workers/stack.hpp"
+#include "scenarios/workers/stack.hpp"
 
 #include <cxxabi.h>
 #include <dlfcn.h>
@@ -18,7 +18,7 @@
 #include "scenarios/verdict/findings/crash.hpp"
 #include "sim/base/text.hpp"
 
-namespace whitewater::tools {
+namespace whitewater::programs {
 
 namespace {
 
@@ -162,4 +162,4 @@ std::vector<std::string> top_frames(const CrashStack& stack) {
     return frames;
 }
 
-}  // namespace whitewater::tools
+}  // namespace whitewater::programs
