@@ -100,9 +100,12 @@ endif()
 if(ci IN_LIST running_tiers)
   include(dialects/programs.cmake)
   set(samples scenarios/testing/live/samples)
-  add_executable(property_samples ${samples}/examples.cpp ${samples}/failures.cpp)
+  add_executable(property_samples ${samples}/examples.cpp ${samples}/failures.cpp
+    ${samples}/bank.cpp ${samples}/server_objects.cpp)
+  target_include_directories(property_samples SYSTEM PRIVATE ${PROJECT_SOURCE_DIR}/tools/kits/cpp)
   target_compile_options(property_samples PRIVATE -O0)
-  add_executable(property_examples EXCLUDE_FROM_ALL ${samples}/examples.cpp)  # for the benchmark
+  add_executable(property_examples EXCLUDE_FROM_ALL  # for the benchmark
+    ${samples}/examples.cpp ${samples}/bank.cpp)
   foreach(program property_samples property_examples)
     target_link_libraries(${program} PRIVATE
       ${bugs} whitewater::testing whitewater::warnings rapidcheck GTest::gtest_main)

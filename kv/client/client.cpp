@@ -27,7 +27,7 @@ std::string describe(OperationKind kind, const OperationResult& result) {
     if (result.ending == OperationResult::Ending::refused) return "refused";
     if (result.ending == OperationResult::Ending::timed_out) return "timeout";
     if (result.response.outcome != Outcome::ok) return "failed";
-    if (kind != OperationKind::get) return "ok";
+    if (kind != OperationKind::get && kind != OperationKind::call) return "ok";
     if (!result.response.value.has_value()) return "none";
     // A value can look like an outcome.
     const std::string& value = *result.response.value;

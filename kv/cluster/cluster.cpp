@@ -97,7 +97,8 @@ void Cluster::add_server(NodeId id) {
     const ReplicaSettings store{.reads = raft.reads,
                                 .session_expiry = settings_.session_expiry,
                                 .sector = settings_.world.disk.sector,
-                                .connections = connections_.get()};
+                                .connections = connections_.get(),
+                                .application = settings_.application};
     const auto program = [this, id, &raft, store](sim::Machine& machine) {
         if (raft.mixes_versions) note_version(raft);
         // No rule blames the server for what it has forgotten, but the properties still apply.

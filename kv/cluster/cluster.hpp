@@ -57,6 +57,7 @@ struct ClusterSettings {
     raft::QuorumSizes quorums{};
     raft::Traits traits{};
     ClusterObserver* observer = nullptr;  // may be null; must outlive the cluster
+    ApplicationFactory application{};     // may be empty
 };
 
 class ForcedCluster;
@@ -165,8 +166,10 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool has_committed(NodeId node, std::string_view value) const;
     // Returns null while the node is down.
     const Store* store(NodeId node) const;
-    // Returns lines that say where the threads of a running server have been waiting for long.
-    std::string stacks(NodeId node) const { return replicas_[node.value]->stacks(); }
+    // REQUIRES: the node is up.
+    const raft::Consensus& consensus(NodeId node) const {
+        return replicas_[node.value]->consensus();
+    }
     // Returns true if the leader has appended nothing, an election timeout after it won. It can't
     // commit anything then (§3.6.2), or remove what a follower has beyond the end of its log.
     bool has_idle_leader() const;

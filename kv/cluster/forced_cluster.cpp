@@ -158,7 +158,7 @@ void ForcedCluster::begin_again() {
     cluster_.last_led_ = {};
 
     for (const linearizability::Operation& operation : cluster_.operations().history().operations())
-        keys_.emplace(operation.request.key);
+        if (operation.request.kind != OperationKind::call) keys_.emplace(operation.request.key);
     if (keys_.empty()) keys_.emplace("x");  // only an answer shows that the cluster works
     unread_keys_ = keys_;
     end_open_operations();

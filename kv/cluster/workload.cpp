@@ -107,6 +107,8 @@ Request Workload::draw(Worker& worker, Key key) const {
             return Request::append(name, value + ";");
         case OperationKind::cas:
             return Request::cas(name, worker.last_read, value);
+        case OperationKind::call:  // no load has it
+            break;
     }
     return Request::get(name);
 }

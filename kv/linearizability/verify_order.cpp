@@ -59,6 +59,8 @@ bool execute(StoredValue& stored, const Operation& operation) {
         case Kind::append:
             stored.append(request.argument);
             return true;
+        case Kind::call:  // only the application can judge its answer
+            return true;
         case Kind::cas:
             break;
     }

@@ -16,12 +16,6 @@ namespace {
 
 constexpr auto log_file = static_cast<std::uint8_t>(raft::FileId::log);
 
-Store store_in(ByteView snapshot, const ReplicaSettings& settings) {
-    std::optional<Store> store = Store::restore(snapshot, settings.session_expiry);
-    CHECK(store.has_value(), "a snapshot holds no store");
-    return std::move(*store);
-}
-
 }  // namespace
 
 Replica::Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consensus,
@@ -29,8 +23,8 @@ Replica::Replica(sim::Machine& machine, std::unique_ptr<raft::Consensus> consens
     : machine_(machine),
       consensus_(std::move(consensus)),
       listener_(listener),
-      settings_(settings),
-      store_(settings.session_expiry) {
+      settings_(std::move(settings)),
+      store_(settings_.session_expiry, new_application()) {
     consensus_->attach(*this);
 }
 
@@ -164,9 +158,20 @@ void Replica::record_notes() {
     if (notes_.empty() || machine_.remark(notes_)) notes_.clear();
 }
 
+std::unique_ptr<Application> Replica::new_application() const {
+    return settings_.application ? settings_.application(machine_.id()) : nullptr;
+}
+
+Store Replica::store_in(ByteView snapshot) const {
+    std::optional<Store> store =
+        Store::restore(snapshot, settings_.session_expiry, new_application());
+    CHECK(store.has_value(), "a snapshot holds no store");
+    return std::move(*store);
+}
+
 Replica::State Replica::state_after(const std::optional<raft::Restore>& restore,
                                     const std::vector<raft::Committed>& entries) const {
-    Store store = store_in(restore ? restore->state : ByteView(store_.snapshot()), settings_);
+    Store store = store_in(restore ? restore->state : ByteView(store_.snapshot()));
     for (const raft::Committed& each : entries) {
         const std::optional<Command> command = decode_command(each.command);
         if (each.kind == raft::EntryKind::command && command)
@@ -190,20 +195,18 @@ void Replica::take_snapshot() {
     snapshot_ = applied_;
     const Bytes state = store_.snapshot();
     listener_.on_snapshot(state.size());
-    const std::uint64_t hash =
-        settings_.reloads_snapshots ? store_in(state, settings_).hash() : store_.hash();
+    const std::uint64_t hash = settings_.reloads_snapshots ? store_in(state).hash() : store_.hash();
     step(raft::Compact{applied_, state, hash});
 }
 
-// A snapshot doesn't say which entries it covers. So clients that wait for them must retry.
 void Replica::restore(const raft::Restore& snapshot) {
-    store_ = store_in(snapshot.state, settings_);
+    store_ = store_in(snapshot.state);
     applied_ = snapshot.last.index;
-    pending_.clear();
     raft::Observation seen = observation(raft::ObservationKind::restored);
     seen.entry = snapshot.last;
     seen.hash = store_.hash();
     listener_.on_observation(seen);
+    settle_by_sessions();
 }
 
 // Sends the held messages whose token is durable now, then the new ones. Messages that must still

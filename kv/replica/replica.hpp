@@ -69,6 +69,7 @@ struct ReplicaSettings {
     bool reloads_snapshots = true;
     std::uint64_t sector = 512;          // see raft::DiskImage
     Connections* connections = nullptr;  // not null: consensus has its own state machine
+    ApplicationFactory application{};    // may be empty
 };
 
 // Enforces the rule on which durability depends, "persist before you send": a message leaves only
@@ -95,7 +96,7 @@ class Replica : public sim::Process, private raft::StateMachine {
 
     const Store& store() const { return store_; }
     raft::Index applied() const { return applied_; }
-    std::string stacks() const { return consensus_->stacks(); }
+    const raft::Consensus& consensus() const { return *consensus_; }
 
   private:
     // The reason of a failed write, which the next sync reports.
@@ -105,6 +106,10 @@ class Replica : public sim::Process, private raft::StateMachine {
         NodeId client;
         OperationId op;
         std::uint32_t attempt = 0;
+        // These are as in the command.
+        OperationKind kind{};
+        std::uint64_t sequence = 0;
+        std::uint32_t session = 0;
     };
     // A command in this leader's log. Its client waits for the answer.
     struct Pending {
@@ -140,6 +145,8 @@ class Replica : public sim::Process, private raft::StateMachine {
     std::any* run_memo() const override { return listener_.run_memo(); }
     State state_after(const std::optional<raft::Restore>& restore,
                       const std::vector<raft::Committed>& entries) const override;
+    std::unique_ptr<Application> new_application() const;
+    Store store_in(ByteView snapshot) const;
     void execute_effects();
     void execute_portion();
     void write_failed(const raft::FileWrite& write);
@@ -153,11 +160,12 @@ class Replica : public sim::Process, private raft::StateMachine {
     void apply_committed();
     raft::Index last_due_entry();
     void apply(const raft::Committed& committed);
-    bool awaits(raft::EntryId entry) const;  // true if a client of this server waits for the entry
-    void answer_pending(const Store::Result& result, OperationKind kind);
+    void await(raft::EntryId entry, const Asker& asker);
+    void settle_pending(raft::EntryId applied, const Store::Result* result);
+    void settle_by_sessions();
+    void answer_with(const Store::Result& result, const Asker& asker);
     void place(const Command& command, raft::EntryId entry);
     void refuse_unplaced();
-    void refuse_pending(raft::Index index);
     void take_read_answers();
     void serve_reads();
     void refuse(const Asker& asker, NodeId leader, ReplyStatus status = ReplyStatus::refused);

@@ -18,7 +18,8 @@ using raft::MessageKind;
 
 void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
     if (settings_.connections != nullptr) return pass_to_own_state(command);
-    const Asker asker{client, command.op, command.attempt};
+    const Asker asker{client,       command.op,       command.attempt,
+                      command.kind, command.sequence, command.session};
     const bool without_entry =
         command.kind == OperationKind::get && settings_.reads != raft::ReadMode::log;
     if (without_entry) {
@@ -49,12 +50,17 @@ void Replica::note_proposal(const Asker& asker, const Command& command) {
         unplaced_.push_back({{proposals_}, asker});
         return;
     }
-    // Earlier proposals at this index or a later one are no longer in this log. Other servers may
-    // still commit them, so their clients get no answer and must retry.
-    while (!pending_.empty() && pending_.back().entry.index >= proposed.entry.index)
-        pending_.pop_back();
-    pending_.push_back({proposed.entry, asker});
+    await(proposed.entry, asker);
     listener_.on_proposed(machine_.id(), proposed.entry, command);
+}
+
+// Earlier proposals at this index or a later one are no longer in this log. But other servers may
+// still commit them, so their clients wait, too.
+void Replica::await(raft::EntryId entry, const Asker& asker) {
+    pending_.push_back({entry, asker});
+    for (Pending* last = &pending_.back();
+         last != pending_.begin() && entry.index < last[-1].entry.index; --last)
+        std::swap(*last, last[-1]);
 }
 
 void Replica::report_placed() {
@@ -109,7 +115,7 @@ void Replica::apply(const raft::Committed& committed) {
     if (committed.kind != raft::EntryKind::command) {
         seen.hash = store_.hash();
         listener_.on_observation(seen);
-        return refuse_pending(entry.index);
+        return settle_pending(entry, nullptr);
     }
     const std::optional<Command> command = decode_command(committed.command);
     // Only another Raft lists what it applies. Its adapter may take a leader's no-op for a command.
@@ -129,33 +135,42 @@ void Replica::apply(const raft::Committed& committed) {
     seen.detail = static_cast<std::uint8_t>(effect_of(result.taken));
     listener_.on_observation(seen);
     listener_.on_applied(machine_.id(), entry, *command, result.taken);
-    if (awaits(entry)) return answer_pending(result, command->kind);
-    refuse_pending(entry.index);
+    settle_pending(entry, &result);
 }
 
-bool Replica::awaits(raft::EntryId entry) const {
-    return !pending_.empty() && pending_.front().entry == entry;
+// Answers the client that waits for the applied entry, and refuses those whose entries it has
+// replaced. `result` is null if the entry has no command.
+void Replica::settle_pending(raft::EntryId applied, const Store::Result* result) {
+    while (!pending_.empty() && pending_.front().entry.index == applied.index) {
+        const Pending pending = pending_.front();
+        pending_.pop_front();
+        if (pending.entry == applied && result != nullptr)
+            answer_with(*result, pending.asker);
+        else
+            refuse(pending.asker, nobody);
+    }
 }
 
-// Refuses the attempt whose entry was replaced by another one, which is now committed at `index`.
-void Replica::refuse_pending(raft::Index index) {
-    if (pending_.empty() || pending_.front().entry.index != index) return;
-    const Asker asker = pending_.front().asker;
-    pending_.pop_front();
-    refuse(asker, nobody);
+// A snapshot doesn't say which entries it covers, but its sessions know which commands they held.
+void Replica::settle_by_sessions() {
+    const auto is_settled = [this](const Asker& asker) {
+        const auto result = store_.recall(asker.client, asker.sequence, asker.session);
+        if (result) answer_with(*result, asker);
+        return result.has_value();
+    };
+    for (; !pending_.empty() && pending_.front().entry.index <= applied_; pending_.pop_front())
+        if (!is_settled(pending_.front().asker)) refuse(pending_.front().asker, nobody);
+    std::erase_if(unplaced_, [&](const Unplaced& one) { return is_settled(one.asker); });
 }
 
-// Answers the client whose entry was applied last.
-void Replica::answer_pending(const Store::Result& result, OperationKind kind) {
-    const Asker asker = pending_.front().asker;
-    pending_.pop_front();
+void Replica::answer_with(const Store::Result& result, const Asker& asker) {
     if (result.taken == Store::Taken::outdated) return;  // its client no longer waits
     ReplyStatus status = ReplyStatus::done;
     if (result.taken == Store::Taken::opened) status = ReplyStatus::opened;
     if (result.taken == Store::Taken::expired) status = ReplyStatus::expired;
     answer(asker.client,
            {asker.op, asker.attempt, status, result.response, result.index, result.term, nobody},
-           kind);
+           asker.kind);
 }
 
 // If the command was proposed here, its client waits for this entry. Only the command itself tells,
@@ -164,8 +179,10 @@ void Replica::place(const Command& command, raft::EntryId entry) {
     const auto is_it = [&command](const Unplaced& one) {
         return one.asker.op == command.op && one.asker.attempt == command.attempt;
     };
-    if (std::erase_if(unplaced_, is_it) > 0)
-        pending_.push_back({entry, {command.client, command.op, command.attempt}});
+    const auto found = std::find_if(unplaced_.begin(), unplaced_.end(), is_it);
+    if (found == unplaced_.end()) return;
+    await(entry, found->asker);
+    unplaced_.erase(found);
 }
 
 void Replica::refuse_unplaced() {

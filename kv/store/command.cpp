@@ -59,7 +59,7 @@ void encode(const Command& command, Bytes& out) {
     command.argument = as_text(reader.blob());
     command.expected = as_text(reader.blob());
     if (!reader.ok() || !reader.at_end()) return std::nullopt;
-    if (kind > static_cast<int>(OperationKind::cas)) return std::nullopt;
+    if (kind > static_cast<int>(OperationKind::call)) return std::nullopt;
     if (!is_client(command.client)) return std::nullopt;
     command.kind = static_cast<OperationKind>(kind);
     return command;

@@ -25,7 +25,7 @@ struct Command {
     std::uint32_t attempt = 0;   // number of the attempt, from 1
     OperationKind kind{};
     std::string_view key;
-    std::string_view argument;  // put, append, cas: the value to write
+    std::string_view argument;  // put, append, cas: the value to write; call: the command
     std::string_view expected;  // cas: the expected value
     std::uint32_t session = 0;  // 0: the client has none, which matters only if sessions expire
     // True: `argument` is an encoded Transaction, and the value of the response will be its encoded

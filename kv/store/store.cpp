@@ -61,6 +61,18 @@ const Store::Result& Store::apply(const Command& command, std::uint64_t index, s
     return is_kept ? session.result : passing_;
 }
 
+std::optional<Store::Result> Store::recall(NodeId client, std::uint64_t sequence,
+                                           std::uint32_t session) const {
+    const auto known = std::find_if(sessions_.begin(), sessions_.end(),
+                                    [client](const Session& one) { return one.client == client; });
+    if (session != 0 && (known == sessions_.end() || known->id != session))
+        return Result{Taken::expired, {}};
+    if (known == sessions_.end() || known->sequence < sequence) return std::nullopt;
+    Result result = known->result;
+    result.taken = known->sequence == sequence ? Taken::duplicate : Taken::outdated;
+    return result;
+}
+
 void Store::expire_sessions(std::uint64_t index) {
     for (Session& each : sessions_) {
         if (index - each.used <= session_expiry_) continue;
@@ -106,7 +118,7 @@ void Store::execute(const Command& command, Response& response) {
     keys_.end_revision();
 }
 
-// Executes a command for one key.
+// Executes a command for one key, or a call.
 void Store::change(const Command& command, Response& response) {
     switch (command.kind) {
         case OperationKind::get:
@@ -127,6 +139,10 @@ void Store::change(const Command& command, Response& response) {
             else
                 keys_.put(command.key, command.argument);
             break;
+        case OperationKind::call:
+            response = application_ ? Response::read(application_->apply(command.argument))
+                                    : Response::not_done();
+            break;
     }
 }
 
@@ -137,6 +153,7 @@ Bytes Store::snapshot() const {
     bytes.reserve(static_cast<std::size_t>(keys_.size()) + 64 * (sessions_.size() + 1));
     keys_.save(bytes);
     Writer to(bytes);
+    if (application_) to.blob(as_bytes(application_->snapshot()));
     for (const Session& session : sessions_) {
         const Result& result = session.result;
         to.u32(session.client.value);
@@ -151,12 +168,14 @@ Bytes Store::snapshot() const {
     return bytes;
 }
 
-std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_expiry) {
-    Store store(session_expiry);
+std::optional<Store> Store::restore(ByteView snapshot, std::uint64_t session_expiry,
+                                    std::unique_ptr<Application> application) {
+    Store store(session_expiry, std::move(application));
     Reader from(snapshot);
     std::optional<Keyspace> keys = Keyspace::load(from);
     if (!keys) return std::nullopt;
     store.keys_ = std::move(*keys);
+    if (store.application_) store.application_->restore(as_text(from.blob()));
     for (NodeId last = client(0); from.ok() && !from.at_end();) {
         Session& session = store.sessions_.emplace_back();
         session.client = {from.u32()};

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "kv/store/application.hpp"
 #include "kv/store/command.hpp"
 #include "kv/store/keyspace.hpp"
 
@@ -19,7 +20,9 @@ class Store {
     Store() = default;
     // A session expires when this many log entries have passed without a command of its client; 0:
     // never. Unlike a clock, the log is the same on every replica (§6.3).
-    explicit Store(std::uint64_t session_expiry) : session_expiry_(session_expiry) {}
+    // Without an application, it executes no calls.
+    explicit Store(std::uint64_t session_expiry, std::unique_ptr<Application> application = {})
+        : session_expiry_(session_expiry), application_(std::move(application)) {}
 
     // How a session handled a command. It executes each one at most once (§6.3).
     enum class Taken : std::uint8_t {
@@ -39,20 +42,30 @@ class Store {
     // Applies the command of the log entry index^term. The result is valid until the next call.
     // REQUIRES: indexes increase.
     const Result& apply(const Command& command, std::uint64_t index, std::uint64_t term);
+    // Returns what the client's session says about a command that may or may not be in the applied
+    // log: `duplicate` with its result, `outdated`, or `expired`. Returns nullopt if the command
+    // certainly hasn't been executed.
+    std::optional<Result> recall(NodeId client, std::uint64_t sequence,
+                                 std::uint32_t session) const;
 
     // Returns the value of a key; nullopt if the key does not exist.
     std::optional<std::string> read(std::string_view key) const;
     // Returns the response to an encoded transaction; `not_done` if it would change something.
     Response query(std::string_view transaction) const;
     const Keyspace& keys() const { return keys_; }
+    const Application* application() const { return application_.get(); }
 
     // Returns all keys, values, and sessions as bytes. Equal stores give equal bytes.
     Bytes snapshot() const;
-    // Returns the store that gave these bytes; nullopt if they are malformed.
-    static std::optional<Store> restore(ByteView snapshot, std::uint64_t session_expiry = 0);
+    // Returns the store that gave these bytes; nullopt if they are malformed. If that had an
+    // application, pass an empty one.
+    static std::optional<Store> restore(ByteView snapshot, std::uint64_t session_expiry = 0,
+                                        std::unique_ptr<Application> application = {});
 
-    // Returns a hash of all keys, values, and sessions, in O(1).
-    std::uint64_t hash() const { return keys_.hash() ^ sessions_hash_; }
+    // Returns a hash of all keys, values, sessions, and calls, in O(1).
+    std::uint64_t hash() const {
+        return keys_.hash() ^ sessions_hash_ ^ (application_ ? application_->hash() : 0);
+    }
     std::map<std::string, std::string> contents() const;
 
   private:
@@ -73,6 +86,7 @@ class Store {
     Session& session_of(NodeId client);
 
     std::uint64_t session_expiry_ = 0;
+    std::unique_ptr<Application> application_;
     Keyspace keys_;
     std::vector<Session> sessions_;    // by increasing client
     Result passing_;                   // the last result that no session keeps

@@ -176,7 +176,7 @@ sim::Schema trace_schema() {
          {"roles", "votes", "log", "disk", "recovery", "commits", "states", "votes_sent",
           "votes_received", "acks_sent", "matches", "configurations", "changes", "members",
           "members_of_snapshots"}},
-        {"operation", {"get", "put", "delete", "append", "cas"}},
+        {"operation", {"get", "put", "delete", "append", "cas", "call"}},
         {"result",
          {"ok", "value", "none", "failed", "failed_seeing_value", "failed_seeing_none", "refused",
           "timeout"}},

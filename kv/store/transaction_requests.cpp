@@ -48,6 +48,7 @@ std::optional<Transaction> as_transaction(const Request& request) {
                                {put},
                                {read_from(request.key)}};
         case OperationKind::append:
+        case OperationKind::call:
             break;
     }
     return std::nullopt;

@@ -8,7 +8,7 @@
 
 namespace whitewater::kv {
 
-// Returns a transaction with the effect of the request; nullopt for an append, which has none.
+// Returns a transaction with the effect of the request; nullopt for an append or a call.
 std::optional<Transaction> as_transaction(const Request& request);
 
 // Returns the get, put, delete, or cas that has the effect of the transaction, if there is one.

@@ -358,6 +358,8 @@ class Consensus {
 
     // Returns lines that say where its threads have been waiting for long. May throw like step().
     virtual std::string stacks() const { return {}; }
+    // Returns what the start() of an adapter has returned, or null.
+    virtual const void* started_server() const { return nullptr; }
 
     // Begins a clean shutdown, which ends with Effects::exits, and is otherwise like step().
     // Returns false, and does nothing, if the process can simply end.

@@ -8,6 +8,7 @@
 
 #include <climits>
 #include <filesystem>
+#include <fstream>
 
 #include "raft/guest/adapter.hpp"
 
@@ -18,6 +19,16 @@ namespace {
 // The loader would look for a name without a slash in the library path, and not in this folder.
 std::string path_for_loader(const std::string& file) {
     return std::filesystem::absolute(file);
+}
+
+// AddressSanitizer ends the process if it is loaded late, so we must notice it before. The names
+// that an object imports are near its beginning.
+bool lacks_address_sanitizer(const std::string& file) {
+    constexpr const char* symbol = "__asan_init";
+    std::string beginning(256 << 10, '\0');
+    std::ifstream(file).read(beginning.data(), std::ssize(beginning));
+    return beginning.find(std::string(1, '\0') + symbol + '\0') != std::string::npos &&
+           dlsym(RTLD_DEFAULT, symbol) == nullptr;
 }
 
 // `object` is the loader's result for the file.
@@ -44,6 +55,13 @@ Result<const ww_raft*> adapter_in(void* object, const std::string& file) {
 }  // namespace
 
 Result<const ww_raft*> load_shared_object(const std::string& file) {
+    if (lacks_address_sanitizer(file))
+        return Diagnostic{
+            {"--raft"},
+            file +
+                " was built with AddressSanitizer, which must be loaded first; set LD_PRELOAD=$(cc "
+                "-print-file-name=libasan.so) and ASAN_OPTIONS=detect_leaks=0",
+            ""};
     return adapter_in(dlopen(path_for_loader(file).c_str(), RTLD_NOW | RTLD_LOCAL), file);
 }
 

@@ -23,11 +23,13 @@ void begin_history_line(const Record& event, const char* what, std::string& out)
 
 // Appends the line for the call of an operation. Returns what is wrong with the event, or "".
 std::string append_call(const Record& event, std::string_view text, std::string& out) {
-    // These are in the order of kv::OperationKind, whose last value is `cas`.
+    // These are in the order of kv::OperationKind.
     constexpr std::array functions = {"get", "put", "remove", "append", "cas"};
     const auto request = kv::parse_request(text);
     if (!request || !is_client(event.node))
         return fmt::format("does not call an operation: '{}'", printable(utf8_prefix(text, 80)));
+    if (request->kind == kv::OperationKind::call)
+        return "calls an application, for which no checker of histories has a model";
     begin_history_line(event, "invoke", out);
     out += fmt::format(R"(,"f":"{}","k":{})",
                        name_in<kv::OperationKind::cas>(functions, request->kind),

@@ -20,7 +20,7 @@ namespace whitewater::scenarios {
 
 // The operations of clients, and how they can end.
 
-enum class OperationKind { put, get, remove, append, cas };  // remove is written "delete"
+enum class OperationKind { put, get, remove, append, cas, call };  // remove is written "delete"
 
 // An outcome that a step allows for its operation. If none of them matches, the run fails.
 struct Outcome {

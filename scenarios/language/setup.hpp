@@ -224,6 +224,7 @@ struct Setup {
     Requirements requirements{};  // another Raft runs the scenario only if it has them
     OptionValues options{};       // of another Raft's adapter
     bool is_lenient = false;      // a step that fails is skipped, and none has to have an effect
+    std::optional<std::string> application{};  // names a state machine, and the test that has it
 
     // Returns the number of voters, learners, and spares. The last machine is n`machines()`.
     std::uint32_t machines() const { return nodes + learners + spares; }
@@ -279,6 +280,7 @@ enum class Setting {
     lenient,
     disk_posix,
     raft_own_election,
+    application,
 };
 
 // The settings that one line wrote. print() writes the same settings on that line.
@@ -408,6 +410,8 @@ inline SettingRows of_test(Setup& s) {
         {lenient, "lenient", &s.is_lenient, {}, {.shrinker = keeps_it}},
         {mutation, "mutation", &s.mutation, {plain, "the name of a mutation"},
          {.guests = only_ours, .shrinker = keeps_it}},
+        {application, "application", &s.application, {plain, "the name of a state machine"},
+         {.shrinker = keeps_it}},
         {must, "must", &s.must, {}, {.shrinker = keeps_it}},
         {log, "log", &s.logs, {}, {.guests = only_ours}},
         {requirements, "requires", &s.requirements, {}, {.shrinker = keeps_it}},

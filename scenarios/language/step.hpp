@@ -123,9 +123,9 @@ struct Administration {
 struct ClientOperation {
     NodeId client;
     OperationKind kind = OperationKind::get;
-    std::string key;
+    std::string key;                   // a call has none
     std::string expected;              // cas only: what the key must hold
-    std::string value;                 // put, append, cas
+    std::string value;                 // put, append, cas; the command of a call
     std::optional<Selector> via;       // ask only this node, and don't follow redirects
     std::vector<Outcome> outcomes;     // if empty, the next step doesn't wait for the answer
     std::string name;                  // for later conditions; empty: none, or there are outcomes

@@ -106,7 +106,8 @@ VOCABULARY(DiskRots::Area, "an area of a disk", {"log", log}, {"meta", meta},
 VOCABULARY(Watch::Demand, "a demand", {"always", always}, {"never", never})
 
 VOCABULARY(OperationKind, "an operation",  //
-           {"put", put}, {"get", get}, {"delete", remove}, {"append", append}, {"cas", cas})
+           {"put", put}, {"get", get}, {"delete", remove}, {"append", append}, {"cas", cas},
+           {"call", call})
 
 // Outcome::Kind::value has no word. A scenario writes the value itself.
 VOCABULARY(Outcome::Kind, "an outcome",                     //
@@ -165,7 +166,7 @@ constexpr auto free_words = std::to_array<std::string_view>(
     {"elect",      "repeat",           "damage",    "backup",         "restore", "garbling",
      "read_index", "read_index_reply", "apply",     "kill",           "rename",  "read",
      "do",         "answer",           "pre_vote",  "pre_vote_reply", "other",   "voter",
-     "loses",      "upgrade",          "downgrade", "force"});
+     "loses",      "upgrade",          "downgrade", "force",          "call"});
 
 template <class E>
 void add_words(std::vector<std::string_view>& words) {

@@ -1,4 +1,4 @@
-// Finds the features of the language that the simulator doesn't support yet, before anything runs.
+// Finds the names in a scenario that this program doesn't have, before anything runs.
 #pragma once
 
 #include <vector>
@@ -7,8 +7,8 @@
 
 namespace whitewater::scenarios {
 
-// Returns a diagnostic for the first use of each unsupported feature, and for each unknown mutation
-// or property. If there are none, the scenario can run.
+// Returns a diagnostic for an application, and for each unknown mutation or property. If there are
+// none, the scenario can run.
 std::vector<Diagnostic> missing_features(const Scenario& scenario);
 
 }  // namespace whitewater::scenarios

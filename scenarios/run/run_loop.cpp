@@ -52,6 +52,7 @@ kv::ClusterSettings RunLoop::settings() {
     judge_.configure_checkers(settings);
     settings.raft.is_recorded = options_.trace != nullptr;
     settings.observer = options_.observer;
+    if (options_.application) settings.application = options_.application();
     settings.trace = options_.recording;
     if (settings.trace == nullptr && options_.trace != nullptr) settings.trace = &collector_;
     return settings;

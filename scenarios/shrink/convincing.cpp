@@ -18,7 +18,8 @@ std::vector<std::string> last_written_keys(const Draft& draft) {
     std::vector<std::string> keys;
     for (auto step = draft.steps.rbegin(); step != draft.steps.rend(); ++step)
         if (const auto* operation = std::get_if<ClientOperation>(&step->action))
-            if (operation->kind != OperationKind::get && keys.size() < most_keys &&
+            if (operation->kind != OperationKind::get && operation->kind != OperationKind::call &&
+                keys.size() < most_keys &&
                 std::count(keys.begin(), keys.end(), operation->key) == 0)
                 keys.push_back(operation->key);
     if (keys.empty()) keys.emplace_back("x");  // the first key of a load
@@ -99,7 +100,7 @@ const Finding* wrong_answer_in(const RunResult& result) {
 }
 
 bool fails_any_raft(Scenario scenario, const Finding& finding) {
-    if (finding.where.line == 0) return false;
+    if (finding.where.line == 0 || scenario.setup.application) return false;
     drop_mutation(scenario);
     RunOptions options;
     options.seed = scenario.setup.seed;

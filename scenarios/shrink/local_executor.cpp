@@ -12,6 +12,7 @@ namespace whitewater::scenarios {
 RunResult run_here(const Scenario& scenario, RunOptions options) {
     options.seed = scenario.setup.seed;
     try {
+        if (options.foresee_abort) options.abort = options.foresee_abort(scenario, options);
         return whitewater::scenarios::run(scenario, options);
     } catch (const std::exception& failure) {
         RunResult result;

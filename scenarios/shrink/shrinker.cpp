@@ -7,7 +7,6 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/language/lint/warnings.hpp"
 #include "scenarios/language/step_queries.hpp"
-#include "scenarios/run/missing_features.hpp"
 #include "scenarios/run/observers/forgetful_starts.hpp"
 #include "scenarios/shrink/convincing.hpp"
 #include "scenarios/shrink/draft.hpp"
@@ -38,7 +37,7 @@ constexpr std::size_t batch = 16;
 // fail for another reason without the write, so at most `unwritten` checks may lack one.
 std::optional<Scenario> checked(const std::string& text, std::size_t unwritten) {
     Result<Scenario> parsed = parse(text, "the shrunk scenario");
-    if (!parsed || !missing_features(parsed.value()).empty()) return std::nullopt;
+    if (!parsed) return std::nullopt;
     if (unwritten_values(parsed.value()).size() > unwritten) return std::nullopt;
     return std::move(parsed.value());
 }

@@ -112,6 +112,7 @@ void simplify_fault(const FaultStep& fault, StepVariants& variants) {
 
 void simplify_operation(const ClientOperation& operation, StepVariants& variants) {
     if (operation.via) variants.add<ClientOperation>().via.reset();
+    if (operation.kind == OperationKind::call) return;  // only its application understands it
     // A store may need a large value to fill a block, but not all of it.
     if (const std::size_t size = operation.value.size(); size > 100)
         for (const std::size_t kept : {std::size_t{4}, size / 2, size * 3 / 4})
@@ -225,7 +226,7 @@ std::vector<Draft> with_plain_values(const Draft& draft) {
     Draft plain = draft;
     for (Draft::TimedStep& step : plain.steps) {
         auto* operation = std::get_if<ClientOperation>(&step.action);
-        if (operation == nullptr) continue;
+        if (operation == nullptr || operation->kind == OperationKind::call) continue;
         for (std::string* value : {&operation->expected, &operation->value}) {
             if (value->empty()) continue;
             const auto [name, is_new] = names.try_emplace(*value, std::to_string(names.size() + 1));
@@ -244,7 +245,7 @@ std::vector<Draft> with_plain_keys(const Draft& draft) {
     bool is_changed = false;
     for (Draft::TimedStep& step : plain.steps) {
         auto* operation = std::get_if<ClientOperation>(&step.action);
-        if (operation == nullptr) continue;
+        if (operation == nullptr || operation->kind == OperationKind::call) continue;
         const auto name = names.try_emplace(operation->key, kv::key_name(names.size() + 1)).first;
         is_changed = is_changed || operation->key != name->second;
         operation->key = name->second;

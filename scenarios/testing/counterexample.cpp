@@ -97,9 +97,10 @@ scenarios::FailureOrigin origin_of_test(const FailedTest& test, const RunResult&
     origin.is_course_lab = run.guest != nullptr && scenarios::is_course_lab(*run.guest);
     origin.source = raft_under_test().source;
     origin.test_command = test.command;
-    // The command line has neither a Raft that is linked into the test, nor the test's property.
+    // The command line has no Raft, state machine, or property that is linked into the test.
     const bool lacks_raft = !origin.raft.empty() && origin.source.is_empty();
-    origin.needs_test = lacks_raft || result.findings.front().id == scenarios::failed_property;
+    origin.needs_test =
+        lacks_raft || run.application || result.findings.front().id == scenarios::failed_property;
     return origin;
 }
 
@@ -183,18 +184,32 @@ std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shr
     const std::string text = writer.text_of(shrunk);
     found.result.raft = origin.raft;
     const scenarios::FailureFolder saved(folder);
-    const bool is_saved =
-        writer.save(saved, found.scenario, found.result) && writer.add(saved, shrunk);
+    const bool has_original = writer.save(saved, found.scenario, found.result);
+    const bool is_saved = has_original && writer.add(saved, shrunk);
     std::string message;
     if (!test.opening.starts_with(assertion_opening))
         message = to_text(opening_of(shrunk.finding, is_saved ? &saved : nullptr), 0);
     message += test.opening;
     message += "\n" + scenarios::without_first_comment(text);
     message += fmt::format("\n  id: {}\n", shrunk.finding.id);
-    if (!is_saved) return message + fmt::format("It could not be saved in {}.\n", folder);
+    if (!has_original) return message + fmt::format("It could not be saved in {}.\n", folder);
+    if (!is_saved)
+        message += "  Only the original run is saved. This one may not fail every time.\n";
     message += fmt::format("  report: {}\n", saved.file(scenarios::failure_files::report));
     message += fmt::format("  view it with\n    whitewater view {}\n", shell_word(folder));
     return message + fmt::format("  reproduce it with\n    {}\n", origin.test_command);
+}
+
+std::string save_unrepeatable(const scenarios::JudgedRun& found, const FailedTest& test) {
+    const scenarios::FailureFolder folder(folder_of_test(test.name));
+    TestFolderWriter writer(origin_of_test(test, found.result), test);
+    const bool is_saved = writer.save_without_report(folder, found.scenario, found.result, "");
+    return fmt::format(
+        "{}It passes if it runs again, so the code keeps some state, or isn't deterministic.\n  "
+        "{}: {}\n  try it again with\n    {}\n",
+        finding_text(found.scenario, found.result),
+        is_saved ? "its steps" : "its steps could not be saved as",
+        folder.file(scenarios::failure_files::scenario), test.command);
 }
 
 // Counts the runs of a shrinker, and prints them now and then.

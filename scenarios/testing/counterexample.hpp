@@ -58,6 +58,9 @@ struct FailedTest {
 std::string save_counterexample(scenarios::JudgedRun found, const scenarios::Shrunk& shrunk,
                                 const FailedTest& test);
 
+// Does the same for a failure that a second run doesn't have, and which can't be shrunk.
+std::string save_unrepeatable(const scenarios::JudgedRun& found, const FailedTest& test);
+
 // Prints a line to standard error every few seconds.
 class ShrinkProgress {
   public:

@@ -67,10 +67,6 @@ std::string indented(const std::string& lines) {
     return text;
 }
 
-bool is_built_in_check(const Finding& finding) {
-    return !is_of_step(finding) && finding.id != scenarios::failed_property;
-}
-
 // Returns what a body has to say about its failure, before Whitewater's own account.
 std::string opening_of(const FailedCase& failed, const SearchEnd& end) {
     constexpr std::size_t most_bytes_of_values = 1'000;
@@ -118,6 +114,10 @@ std::string choice_of_case(const SearchEnd& end) {
 }
 
 }  // namespace
+
+bool is_built_in_check(const Finding& finding) {
+    return !is_of_step(finding) && finding.id != scenarios::failed_property;
+}
 
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs) {
     RunResult result =
@@ -179,8 +179,8 @@ std::string save_and_describe(const FailedCase& failed, const ReportedTest& repo
     };
     const RunResult result = judged(run_here(scenario, testing::run_options()));
     if (!has_failed(result) || result.verdict == Verdict::vacuous)
-        return testing::finding_text(scenario, failed.result) +
-               "It passes if it runs again, so the code keeps some state.\n";
+        return testing::save_unrepeatable({scenario, failed.result},
+                                          {shared.name, judged, case_command, ""});
 
     std::optional<scenarios::Shrunk> shrunk;
     if (test.shrinks && may_shrink_further(finding, cases.author()))

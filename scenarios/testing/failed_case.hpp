@@ -19,6 +19,9 @@ struct FailedCase {
     std::string kind;              // the same for all cases that fail in one way
 };
 
+// Returns true unless the finding is that of a step, or of the test's own assertion.
+bool is_built_in_check(const scenarios::Finding& finding);
+
 // Applies the known failures, and adds the run to `runs`, unless it is discarded without a failure.
 // REQUIRES: no other run is going on.
 std::optional<FailedCase> judge(CaseEnd end, Author author, scenarios::Tally& runs);

@@ -12,10 +12,11 @@
 #include "scenarios/testing/assertion.hpp"
 #include "scenarios/testing/case_source.hpp"
 #include "scenarios/testing/counterexample.hpp"
+#include "scenarios/testing/crash_foresight.hpp"
 #include "scenarios/testing/failed_case.hpp"
-#include "scenarios/testing/last_words.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
+#include "scenarios/testing/understudy.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "scenarios/verdict/tally.hpp"
 #include "sim/base/text.hpp"
@@ -102,26 +103,12 @@ struct SearchesOfTest {
     }
 };
 
-std::string message_for_crash(const RunningTest& test, const std::string& file) {
-    const scenarios::RaftSource& source = testing::raft_under_test().source;
-    std::string raft = source.is_empty() ? "" : " " + raft_words(source);
-    if (source.is_empty() && !testing::name_of_raft().empty()) raft = " --raft YOUR_ADAPTER";
-    return fmt::format(
-        "\n"
-        "The process has died in {}.\n"
-        "  run its steps so far, and explain the crash, with\n"
-        "    whitewater run {}{}\n"
-        "  rerun the test with\n"
-        "    {}\n",
-        testing::place_text(test.caller.file, test.caller.line), scenarios::shell_word(file), raft,
-        testing::command_of_test(test.rapidcheck_params));
-}
-
 }  // namespace
 
 class PropertySearch::State {
   public:
     State(RunningTest test, Cases cases) : test_(std::move(test)), cases_(std::move(cases)) {
+        if (understudy_.fatal_steps()) foresight_.emplace();
         std::string mistakes = raft_.mistake();
         if (mistakes.empty()) mistakes = testing::TestProject::current().mistakes();
         if (!mistakes.empty())
@@ -130,13 +117,14 @@ class PropertySearch::State {
             if (Objection obstacle = cases_->prepare(shared_);
                 obstacle.kind != Objection::Kind::none)
                 result_ = std::move(obstacle);
+        if (!result_ && foresight_) result_ = report_crash(*understudy_.fatal_steps());
     }
 
     const std::string& id() const { return id_; }
     bool wants_cases() const { return !result_; }
 
     Objection run_case(std::uint64_t seed) {
-        if (result_) return {};
+        if (result_ || is_for_our_shrinker()) return {};
         CaseEnd ended = cases_->run(seed, shared_);
         const Objection objection = ended.objection;
         const bool is_discarded = objection.kind == Objection::Kind::discard;
@@ -174,6 +162,29 @@ class PropertySearch::State {
     }
 
   private:
+    // RapidCheck's shrinking runs the whole body for each try, and ours ends as short without it.
+    bool is_for_our_shrinker() const {
+        return failure_ && cases_->author() == Author::body &&
+               is_built_in_check(failure_->result.findings.front());
+    }
+
+    Objection report_crash(const std::string& steps) {
+        const Result<scenarios::Scenario> scenario = scenarios::parse(steps, shared_.name);
+        if (scenario && can_run_safely(scenario.value()))
+            failure_ = judge({.recording = scenario.value(), .last_call = test_.caller},
+                             cases_->author(), runs_);
+        if (failure_) return report_failure({});
+        if (runs_.ended > 0)
+            return shared_.about_test(Objection::Kind::skip,
+                                      "a known failure has ended the process");
+        return shared_.about_test(
+            Objection::Kind::failure,
+            fmt::format(
+                "The process has died, but in no event that these steps repeat. Suspect the test's "
+                "own code, a constructor, or a destructor.\n\n{}\n  reproduce it with\n    {}\n",
+                steps, testing::command_of_test(test_.rapidcheck_params)));
+    }
+
     // Returns the result if the user wants another case or a saved one, and otherwise nullopt.
     std::optional<Objection> result_without_cases() {
         // A property of RapidCheck around simulate() would get the same report a hundred times.
@@ -249,8 +260,8 @@ class PropertySearch::State {
     ProjectRaft raft_;
     SharedByCases shared_{test_.current_exception, test_.caller,
                           test_.name.empty() ? searches_.file_name() : test_.name};
-    std::string crash_file_ = testing::folder_of_test(shared_.name) + ".scenario";
-    LastWords last_words_{crash_file_, shared_.steps_so_far, message_for_crash(test_, crash_file_)};
+    Understudy understudy_{shared_.steps_so_far};
+    std::optional<CrashForesight> foresight_;  // only after a crash
     scenarios::Tally runs_;
     std::optional<Objection> result_;  // once it is set, no further case runs
     std::optional<FailedCase> failure_;

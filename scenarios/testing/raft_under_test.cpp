@@ -38,7 +38,8 @@ void use_known(const std::string& id) {
 void use_raft(const ww_raft& raft) {
     if (const std::string problem = raft::guest::Adapter::problem_with(&raft); !problem.empty())
         throw std::runtime_error(problem);
-    raft_under_test() = {.guest = std::make_unique<scenarios::GuestRaft>(raft)};
+    raft_under_test() = {.guest = std::make_unique<scenarios::GuestRaft>(raft),
+                         .has_objects_of_test = true};
     scenarios::GuestRaft& guest = *raft_under_test().guest;
     run_options().consensus = guest.factory();
     run_options().raft = guest.title();
@@ -60,6 +61,7 @@ void use_adapter(const std::string& file) {
         is_program ? programs::open_pipe(command) : programs::load_shared_object(file);
     if (!raft) throw std::runtime_error(raft.errors().front().message);
     use_raft(*raft.value());
+    raft_under_test().has_objects_of_test = !is_program;
     if (is_program)
         raft_under_test().source.command = command;
     else
@@ -87,6 +89,7 @@ std::string obstacle_for_raft(const scenarios::Scenario& scenario) {
 
 std::vector<Diagnostic> mistakes_for_raft(scenarios::Scenario scenario) {
     if (raft_under_test().guest) drop_mutation(scenario);
+    if (run_options().application) scenario.setup.application.reset();
     const std::vector<Diagnostic> missing = missing_features(scenario);
     return missing.empty() ? option_mistakes(raft_under_test().adapter(), scenario) : missing;
 }
@@ -178,6 +181,7 @@ ProjectRaft::ProjectRaft() {
     if (adapter.value().raft == nullptr) return;
     testing::use_raft(*adapter.value().raft);
     testing::raft_under_test().source = adapter.value().source;
+    testing::raft_under_test().has_objects_of_test = false;
     is_in_use_ = true;
 }
 

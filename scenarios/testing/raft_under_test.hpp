@@ -19,6 +19,8 @@ struct RaftUnderTest {
     std::unique_ptr<scenarios::GuestRaft> guest{};  // null: Whitewater's own
     scenarios::RaftSource source{};                 // empty if the command line can't open it
     scenarios::OptionValues options{};              // those of use_option()
+    // Its servers live in this process, and the test has chosen it, so it knows their type.
+    bool has_objects_of_test = false;
 
     const raft::guest::Adapter* adapter() const { return guest ? &guest->adapter() : nullptr; }
 };

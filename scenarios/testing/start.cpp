@@ -39,8 +39,11 @@ std::vector<std::string> open_settings(const scenarios::Scenario& scenario) {
 }  // namespace
 
 Result<scenarios::Scenario> start_of(const Options& options) {
+    std::string setup = options.setup;
+    if (options.client_timeout)
+        setup += "\nclient timeout " + to_text(microseconds(options.client_timeout->count()));
     const std::string text = fmt::format("nodes {}\nclients {}\nseed 1\n{}\nwait 0s\n",
-                                         options.nodes, options.clients, options.setup);
+                                         options.nodes, options.clients, setup);
     Result<scenarios::Scenario> parsed = scenarios::parse_with_hints(text, "Options");
     if (!parsed) return parsed;
     scenarios::Scenario& start = parsed.value();

@@ -12,6 +12,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <memory>
 #include <span>
 
@@ -27,6 +28,8 @@ namespace {
 constexpr std::size_t interrupted_frame = 3;
 
 CrashStack* noted_stack = nullptr;
+bool keeps_own_frames = false;
+constexpr std::string_view own_file = "/proc/self/exe";
 
 // Copies the stack to `noted_stack`, from the frame with the index `top` on. It leaves out
 // Whitewater's own frames, because the crash's ID should name a function of the Raft. A frame is
@@ -43,10 +46,12 @@ CrashStack* noted_stack = nullptr;
         // So look up the byte before.
         const char* code = static_cast<const char*>(addresses[i]) - (i > top ? 1 : 0);
         Dl_info object{};
-        if (::dladdr(code, &object) == 0 || object.dli_fbase == own_program.dli_fbase) continue;
+        if (::dladdr(code, &object) == 0) continue;
+        const bool is_own = object.dli_fbase == own_program.dli_fbase;
+        if (is_own && !keeps_own_frames) continue;
         CrashStack::Frame frame{};
         // The last byte stays 0, and ends a path that is too long.
-        std::string_view(object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
+        (is_own ? own_file : object.dli_fname).copy(frame.file.data(), frame.file.size() - 1);
         frame.offset = static_cast<std::uintptr_t>(code - static_cast<char*>(object.dli_fbase));
         noted_stack->frames[noted_stack->size++] = frame;
     }
@@ -94,6 +99,13 @@ std::string symbol_in(const char* path, std::uintptr_t offset) {
     return {};
 }
 
+// The shrinker asks for the same few, and a test program has many symbols.
+const std::string& own_symbol(std::uintptr_t offset) {
+    static std::map<std::uintptr_t, std::string> symbols;
+    if (!symbols.contains(offset)) symbols[offset] = symbol_in(own_file.data(), offset);
+    return symbols[offset];
+}
+
 // Returns the demangled name of a function, without what changes from build to build: a suffix such
 // as ".cold", and Rust's hash.
 std::string function_of(std::string symbol) {
@@ -118,6 +130,10 @@ bool is_of_standard_library(std::string_view symbol) {
 }
 
 }  // namespace
+
+void include_own_frames() {
+    keeps_own_frames = true;
+}
 
 void prepare_stack_walks() {
     void* top = nullptr;
@@ -153,8 +169,11 @@ std::vector<std::string> top_frames(const CrashStack& stack) {
         if (starts_with_any(file, {"libc.", "libm.", "libpthread.", "libstdc++.", "libc++",
                                    "libgcc_s.", "ld-", "linux-vdso."}))
             continue;
-        const std::string symbol = symbol_in(path.data(), offset);
-        if (is_of_standard_library(symbol)) continue;
+        const bool is_own = path.data() == own_file;
+        const std::string symbol = is_own ? own_symbol(offset) : symbol_in(path.data(), offset);
+        if (is_of_standard_library(symbol) ||
+            (is_own && contains(symbol.substr(0, 20), "10whitewater")))
+            continue;
         frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
                                         : function_of(symbol));
         if (!scenarios::is_helper(frames.back()) && ++own_functions == 2) break;

@@ -23,6 +23,8 @@ struct CrashStack {
 
 // Loads what a handler needs to walk the stack. Call it once, before any fork.
 void prepare_stack_walks();
+// Lets stacks keep the frames of this program, because a test links the code that it tests.
+void include_own_frames();
 // Makes this process fill `stack` before it dies of a signal, or calls exit(). Keeps handlers that
 // it already has, such as a sanitizer's.
 void note_stack_at_crash(CrashStack& stack);

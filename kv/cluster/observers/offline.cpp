@@ -228,8 +228,8 @@ class OfflineJudge {
         if (!was_written) return;
         check_index(event);
         const raft::EntryId entry{raft::Term{event.term}, raft::Index{event.a}};
-        if (ResultWord{event.label} == ResultWord::value ||
-            ResultWord{event.label} == ResultWord::none)
+        const linearizability::History& history = judgement_.history;
+        if (history.operations()[history.index_of(event.op)].request.kind == OperationKind::get)
             safety_.acknowledged_read(entry, event.peer, event.time, event.seq);
         else
             safety_.acknowledged(entry, event.peer, event.time, event.seq);

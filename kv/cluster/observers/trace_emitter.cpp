@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "kv/cluster/observers/trace_words.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 
@@ -108,6 +109,8 @@ sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const Operat
         return timeline_.recorder.record(std::move(event), never_happened);
     const bool has_value =
         result.ending == OperationResult::Ending::answered && result.response.value.has_value();
+    if (has_value && task.request.kind == OperationKind::call)  // its answer may be binary
+        return timeline_.recorder.record(std::move(event), printable(*result.response.value));
     return timeline_.recorder.record(
         std::move(event),
         has_value ? std::string_view(*result.response.value) : std::string_view());

@@ -17,20 +17,23 @@ bool is_plain(std::string_view word) {
     return true;
 }
 
-constexpr std::array verbs = {"get", "put", "delete", "append", "cas"};
+constexpr std::array verbs = {"get", "put", "delete", "append", "cas", "call"};
 
-// Appends to `to`, so that a caller can reuse its memory.
-void append_word(std::string_view text, std::string& to) {
-    if (is_plain(text)) {
-        to += text;
-        return;
-    }
+void append_quoted(std::string_view text, std::string& to) {
     to += '"';
     for (const char c : text) {
         if (c == '"' || c == '\\') to += '\\';
         to += c;
     }
     to += '"';
+}
+
+// Appends to `to`, so that a caller can reuse its memory.
+void append_word(std::string_view text, std::string& to) {
+    if (is_plain(text))
+        to += text;
+    else
+        append_quoted(text, to);
 }
 
 // Splits the text at single spaces and unquotes the words. Returns nullopt if a quote isn't closed.
@@ -65,7 +68,13 @@ std::string words_of(const Request& request) {
 }
 
 void append_words(const Request& request, std::string& to) {
-    to += name_in<OperationKind::cas>(verbs, request.kind);
+    to += name_in<OperationKind::call>(verbs, request.kind);
+    if (request.kind == OperationKind::call) {  // its command may be binary
+        std::string quoted = " ";
+        append_quoted(request.argument, quoted);
+        to += printable(quoted);
+        return;
+    }
     const auto add = [&to](std::string_view text) {
         to += ' ';
         append_word(text, to);
@@ -82,6 +91,7 @@ std::optional<Request> parse_request(std::string_view text) {
     if (!words.has_value() || words->size() < 2) return std::nullopt;
     const std::vector<std::string>& w = *words;
     if (w[0] == "get" && w.size() == 2) return Request::get(w[1]);
+    if (w[0] == "call" && w.size() == 2) return Request::call(w[1]);
     if (w[0] == "delete" && w.size() == 2) return Request::remove(w[1]);
     if (w[0] == "put" && w.size() == 3) return Request::put(w[1], w[2]);
     if (w[0] == "append" && w.size() == 3) return Request::append(w[1], w[2]);
@@ -96,7 +106,8 @@ ResultWord word_for(OperationKind kind, const OperationResult& result) {
     if (result.response.outcome == Outcome::failed) return ResultWord::failed;
     if (result.response.outcome == Outcome::failed_seeing)
         return has_value ? ResultWord::failed_seeing_value : ResultWord::failed_seeing_none;
-    if (kind == OperationKind::get) return has_value ? ResultWord::value : ResultWord::none;
+    if (kind == OperationKind::get || kind == OperationKind::call)
+        return has_value ? ResultWord::value : ResultWord::none;
     return ResultWord::ok;
 }
 

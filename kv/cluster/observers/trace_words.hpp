@@ -17,7 +17,7 @@ namespace whitewater::kv {
 // is one.
 enum class ResultWord : std::uint8_t {
     ok,
-    value,                // a get's answer
+    value,                // the answer to a get or a call
     none,                 // a get found no value
     failed,               // a cas did not match
     failed_seeing_value,  // a cas did not match, and returned the value it found

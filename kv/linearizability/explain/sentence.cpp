@@ -324,7 +324,7 @@ std::string origin_text(const Operation& write, NamedWrites* origins) {
 }
 
 const char* verb_of(Kind kind) {
-    return name_in<Kind::cas>(std::array{"get", "put", "remove", "append", "cas"}, kind);
+    return name_in<Kind::call>(std::array{"get", "put", "remove", "append", "cas", "call"}, kind);
 }
 
 std::string noun_for(const Operation& operation) {

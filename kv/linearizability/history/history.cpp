@@ -30,6 +30,9 @@ Request Request::cas(std::string key, std::string expected, std::string value) {
 Request Request::create(std::string key, std::string value) {
     return {Kind::cas, true, std::move(value), std::move(key), {}};
 }
+Request Request::call(std::string command) {
+    return {Kind::call, false, std::move(command), "\xFF", {}};
+}
 
 Response Response::done() {
     return {Outcome::ok, {}};
@@ -79,6 +82,8 @@ std::string describe(const Operation& operation) {
             return fmt::format("{}'s remove of {}", client, key);
         case Kind::append:
             return fmt::format("{}'s append of {} to {}", client, argument, key);
+        case Kind::call:
+            return fmt::format("{}'s call {}", client, argument);
         case Kind::cas:
             break;
     }

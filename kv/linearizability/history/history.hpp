@@ -28,7 +28,8 @@ enum class Kind : std::uint8_t {
     put,     // stores `argument`
     remove,  // makes the key missing; succeeds even if it already is
     append,  // appends `argument`; on a missing key, stores it
-    cas      // stores `argument` if the key holds what was expected; fails otherwise
+    cas,     // stores `argument` if the key holds what was expected; fails otherwise
+    call,    // hands `argument` to an application beside the store, and changes no value
 };
 
 // A request for one key. `argument` comes first because the checker reads it most.
@@ -45,6 +46,8 @@ struct Request {
     static Request append(std::string key, std::string suffix);
     static Request cas(std::string key, std::string expected, std::string value);
     static Request create(std::string key, std::string value);  // a cas that expects none
+    // All calls share a key that is no UTF-8, so that no scenario can give it a value.
+    static Request call(std::string command);
 
     friend bool operator==(const Request&, const Request&) = default;
 };
@@ -86,7 +89,7 @@ enum class Outcome : std::uint8_t {
 // The client's knowledge of the result.
 struct Response {
     Outcome outcome = Outcome::unknown;
-    Value value;  // set only for an `ok` get and for `failed_seeing`
+    Value value;  // set only for an `ok` get or call, and for `failed_seeing`
 
     static Response done();  // for put, remove, append, and a cas that stored its argument
     static Response read(Value seen);  // for get

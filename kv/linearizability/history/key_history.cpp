@@ -31,6 +31,7 @@ ItemInfo info_for(const Operation& operation, Values& values) {
             item.writes = values.intern(request.argument);
             break;
         case Kind::remove:
+        case Kind::call:  // its key stays missing
             item.effect = Effect::write;
             break;
         case Kind::append:

@@ -50,6 +50,10 @@ std::string Guest::stacks() const {
     return lines == nullptr ? "" : lines;
 }
 
+const void* Guest::started_server() const {
+    return context_->server;
+}
+
 void Guest::step(LocalTime now, const Input& input, Effects& effects) {
     begin_step(now, effects);
     std::visit(Overloaded{

@@ -81,6 +81,7 @@ class Guest final : public Consensus {
 
     void attach(const StateMachine& machine) override;
     std::string stacks() const override;
+    const void* started_server() const override;
 
     // Not used: Effects::applied says what to apply.
     Committed committed(Index index) const override;

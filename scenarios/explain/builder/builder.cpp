@@ -69,7 +69,9 @@ Statement ExplanationBuilder::unnoticed() {
         const Record& result = trace_.event(call.result);
         const bool is_acknowledged_write =
             OperationKind{trace_.event(call.invoke).label} != OperationKind::get &&
-            ResultWord{result.label} == ResultWord::ok && result.term != 0;
+            (ResultWord{result.label} == ResultWord::ok ||
+             ResultWord{result.label} == ResultWord::value) &&
+            result.term != 0;
         if (is_acknowledged_write && !is_held(call.result) &&
             std::none_of(call.proposals.begin(), call.proposals.end(), is_held))
             lost.insert(call.result);
@@ -85,7 +87,8 @@ Statement ExplanationBuilder::unnoticed() {
     Statement statement = trace_.about(last, Topic::detail);
     statement.say("All answers were still linearizable when the run ended" + after)
         .add(". But {0.peer} had acknowledged {0.operation}, and no ",
-             {trace_.cite(latest.seq, does(nobody, TraceKind::result).labeled(ResultWord::ok))})
+             {trace_.cite(latest.seq,
+                          does(nobody, TraceKind::result).labeled(ResultWord{latest.label}))})
         .say(ends_with_unread_bytes() ? "running server" : "server")
         .say(" had that write at the end.");
     for (const NodeId server : trace_.servers())

@@ -159,6 +159,7 @@ class Finder {
 
     void check(const ClientOperation& operation, const std::vector<Outcome>& outcomes,
                const Spot& at) {
+        if (operation.kind == OperationKind::call) return;
         const auto allows = [&outcomes](Outcome::Kind kind) {
             return std::any_of(outcomes.begin(), outcomes.end(),
                                [kind](const Outcome& outcome) { return outcome.kind == kind; });

@@ -14,15 +14,20 @@ namespace {
 // Returns the outcomes that an operation can have, as messages list them.
 std::vector<std::string_view> outcomes_of(OperationKind kind) {
     if (kind == OperationKind::get) return {"VALUE", "none", "refused", "timeout"};
+    if (kind == OperationKind::call) return {"VALUE", "refused", "timeout"};
     if (kind == OperationKind::cas) return {"ok", "failed", "refused", "timeout"};
     return {"ok", "refused", "timeout"};
+}
+
+bool returns_value(OperationKind kind) {
+    return kind == OperationKind::get || kind == OperationKind::call;
 }
 
 // Fails with "'kept' is not an outcome of 'put'; known: ok refused timeout".
 void fail_outcome(Cursor& line, const Token& token, OperationKind operation) {
     const auto outcomes = outcomes_of(operation);
     std::string guess = did_you_mean(token.text, outcomes);
-    if (operation == OperationKind::get) {
+    if (returns_value(operation)) {
         guess = fmt::format("; if it is the value, write \"{}\";", token.text);
     }
     line.fail(token.at, fmt::format("'{}' is not an outcome of '{}'{} known: {}", token.text,
@@ -38,6 +43,7 @@ Outcome parse_outcome(Cursor& line, std::optional<OperationKind> known) {
                                    fmt::join(outcomes_of(operation), " ")));
         return {};
     }
+    if (operation != OperationKind::call) line.require_utf8();
     line.take();
     // These take two words, because `-> any` expects the value "any".
     if (token.kind == Token::Kind::word && token.text == "any") {
@@ -53,7 +59,7 @@ Outcome parse_outcome(Cursor& line, std::optional<OperationKind> known) {
         }
         return {*kind, ""};
     }
-    if (operation != OperationKind::get) fail_outcome(line, token, operation);
+    if (!returns_value(operation)) fail_outcome(line, token, operation);
     return {Outcome::Kind::value, token.text};
 }
 
@@ -108,6 +114,8 @@ void parse_mix(Cursor& line, Load& load) {
         const Token token = line.peek();
         Load::Share share;
         share.kind = line.word<OperationKind>();
+        if (share.kind == OperationKind::call)
+            line.fail(token.at, "a load can't make up the commands of calls");
         share.share = line.ratio();
         const bool repeated = std::any_of(load.mix.begin(), load.mix.end(), [&](const auto& other) {
             return other.kind == share.kind;
@@ -122,19 +130,24 @@ void parse_mix(Cursor& line, Load& load) {
     }
 }
 
+void parse_operands(Cursor& line, ClientOperation& operation) {
+    using enum OperationKind;
+    if (operation.kind == call) {
+        operation.value = line.bytes("a command");
+        return;
+    }
+    operation.key = line.text("a key");
+    if (operation.kind == cas) operation.expected = line.text("the value to compare with");
+    if (operation.kind != get && operation.kind != remove) operation.value = line.text("a value");
+}
+
 }  // namespace
 
 ClientOperation parse_client_operation(Cursor& line) {
     ClientOperation operation;
     operation.client = line.client();
     operation.kind = line.word<OperationKind>();
-    operation.key = line.text("a key");
-    if (operation.kind == OperationKind::cas) {
-        operation.expected = line.text("the value to compare with");
-    }
-    const bool writes =
-        operation.kind != OperationKind::get && operation.kind != OperationKind::remove;
-    if (writes) operation.value = line.text("a value");
+    parse_operands(line, operation);
     if (line.accept("via")) operation.via = parse_selector(line, Naming::nodes);
     const Spot as = line.peek().at;
     if (line.accept("as")) operation.name = line.new_name(Meaning::operation);

@@ -118,7 +118,16 @@ std::optional<Token> Cursor::take_word(std::string_view what) {
     return std::nullopt;
 }
 
+void Cursor::require_utf8() {
+    if (!is_utf8(peek().text)) fail_here("these escapes are not valid UTF-8");
+}
+
 std::string Cursor::text(std::string_view what) {
+    require_utf8();
+    return bytes(what);
+}
+
+std::string Cursor::bytes(std::string_view what) {
     if (peek().kind == Token::Kind::quoted) return take().text;
     return take_word(what).value_or(Token()).text;
 }

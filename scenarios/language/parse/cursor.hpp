@@ -58,6 +58,10 @@ class Cursor {
     std::uint64_t ordinal();
     // Takes a key or a value: any word, or anything in quotes. Messages call it `what`: "a key".
     std::string text(std::string_view what);
+    // Does the same, but lets escapes write any bytes.
+    std::string bytes(std::string_view what);
+    // Fails if the next token has escapes that don't form UTF-8.
+    void require_utf8();
     // Takes a name that the line defines. Fails if the name is reserved or already defined. Times
     // and terms can be called `before` and `after`, because they never stand among nodes.
     std::string new_name(Meaning meaning = Meaning::nodes);

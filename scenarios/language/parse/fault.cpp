@@ -238,6 +238,7 @@ FilePattern parse_file_pattern(Cursor& line) {
             line.here()));
         return {};
     }
+    line.require_utf8();
     const Token& pattern = line.take();
     if (pattern.text.empty() || pattern.text.find('\0') != std::string::npos)
         line.fail(pattern.at, "no file has such a path; write \"*\" for any file");

@@ -166,8 +166,6 @@ class LineLexer {
                                        is_curly ? "; a smart quote doesn't close it" : ""));
         }
         advance(1);
-        if (!is_utf8(value))
-            return mistake({number_, start, column_ - start}, "these escapes are not valid UTF-8");
         line_.tokens.push_back(
             {Token::Kind::quoted, std::move(value), {number_, start, column_ - start}});
     }

@@ -218,6 +218,11 @@ class Parser {
         step.is_quality = is_quality;
         step.action = is_quality ? parse_quality(cursor) : parse_action(cursor);
         step.at = cursor.since(first);
+        const auto* operation = std::get_if<ClientOperation>(&step.action);
+        if (operation && operation->kind == OperationKind::call && !scenario_.setup.application)
+            cursor.fail(
+                step.at,
+                "a call needs a state machine, which a C++ test names in Options::state_machine");
         if (!cursor.failed() && first_step_ == 0) first_step_ = first.line;
         const auto* chaos = std::get_if<Chaos>(&step.action);
         const bool opens_block = is_chaos && (cursor.failed() || chaos->profile.empty());

@@ -54,8 +54,8 @@ struct StepPrinter {
     }
 
     Phrase operator()(const ClientOperation& operation) const {
-        std::string body =
-            fmt::format("{} {}", word_for(operation.kind), print_text(operation.key));
+        std::string body(word_for(operation.kind));
+        if (operation.kind != OperationKind::call) body += " " + print_text(operation.key);
         if (operation.kind == OperationKind::cas) body += " " + print_text(operation.expected);
         if (operation.kind != OperationKind::get && operation.kind != OperationKind::remove)
             body += " " + print_text(operation.value);

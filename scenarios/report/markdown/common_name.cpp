@@ -27,6 +27,8 @@ constexpr CommonName common_name_rows[] = {
      "state_machine_safety.different_states state_machine_safety.snapshot_differs "
      "agreed_observations.differs",
      "servers have different data at the same index"},
+    {"inconsistent state machine", "application",
+     "instances of your state machine differ after the same calls, or from its model"},
     {"broken watch", "agreed_observations", "a subscriber missed a change, or got one twice"},
     {"conflicting commits", "state_machine_safety.committed_other_entry",
      "different entries were committed at the same index"},

@@ -88,6 +88,11 @@ class ReportText {
 
     std::string title() const {
         const std::string raft = raft_name();
+        // Either may be at fault if it crashes.
+        if (const auto& application = run_.scenario.setup.application)
+            return fmt::format("# {} with {}\n",
+                               markdown_escaped(capitalized(common_name(worst()))),
+                               markdown_escaped(*application));
         const bool is_advice = worst().gravity == raft::Gravity::advice;
         return fmt::format("# {} {} {}\n", markdown_escaped(capitalized(common_name(worst()))),
                            is_advice ? "on" : "in",

@@ -341,7 +341,8 @@ bool is_outcome(const Outcome& outcome, OperationKind kind, const kv::OperationR
     const bool is_get = kind == OperationKind::get;
     const bool is_done = result.response.outcome == kv::Outcome::ok;
     if (outcome.kind == Outcome::Kind::value)
-        return is_get && result.response.value == std::optional(outcome.value);
+        return (is_get || kind == OperationKind::call) &&
+               result.response.value == std::optional(outcome.value);
     if (outcome.kind == Outcome::Kind::none)
         return is_get && is_done && !result.response.value.has_value();
     return outcome.kind == (is_done ? Outcome::Kind::ok : Outcome::Kind::failed);

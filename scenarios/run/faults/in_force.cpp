@@ -16,7 +16,9 @@ constexpr std::size_t max_listed = 6;
 struct ListedFault {
     const Step* step = nullptr;
     Time since;
-    NodeSet nodes{};  // the nodes that it still keeps down or isolated
+    bool had_traffic = false;  // messages were in flight when it began
+    NodeSet nodes{};           // the nodes that it still keeps down or isolated
+    bool selects_messages = false;
     bool is_delay = false;
 };
 
@@ -29,6 +31,7 @@ void add(ListedFault& listed, const sim::Fault& fault, NodeSet up) {
     const auto* isolate = std::get_if<Isolate>(&std::get<FaultStep>(listed.step->action).fault);
     if (isolate != nullptr && !isolate->from) listed.nodes = listed.nodes | links->from;
     const auto* rule = std::get_if<MessageRule>(&links->fault);
+    listed.selects_messages = rule != nullptr;
     listed.is_delay = rule != nullptr && rule->effect == MessageRule::Effect::delay;
 }
 
@@ -38,8 +41,11 @@ std::string listed_words(const ListedFault& listed) {
     if (!listed.nodes.is_empty())
         text =
             fmt::format("{} {}", phrase_of(listed.step->action).statement, names_of(listed.nodes));
-    return fmt::format("'{}' (line {}, since {}{})", text, listed.step->at.line,
+    return fmt::format("'{}' (line {}, since {}{}{})", text, listed.step->at.line,
                        to_text(listed.since),
+                       listed.selects_messages && listed.had_traffic
+                           ? "; it spares messages that were already sent"
+                           : "",
                        listed.is_delay ? "; later messages on these links wait, too" : "");
 }
 
@@ -47,7 +53,8 @@ std::string listed_words(const ListedFault& listed) {
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): programs depend on this signature
 void FaultsInForce::note(const FaultStep&, std::vector<NodeSet>, const Step& step) {
-    steps_[cluster_.world().current_cause()] = {&step, cluster_.world().now()};
+    const sim::World& world = cluster_.world();
+    steps_[world.current_cause()] = {&step, world.now(), world.messages_in_flight() > 0};
 }
 
 void FaultsInForce::note(const Chaos&, const Step& step) {
@@ -76,7 +83,10 @@ std::string FaultsInForce::clause() const {
             continue;
         }
         // One step may have several faults in force. They share the entry of its line.
-        const auto of_line = listed.emplace(step->at.line, ListedFault{step, active.since}).first;
+        const auto of_line =
+            listed
+                .emplace(step->at.line, ListedFault{step, active.since, noted->second.had_traffic})
+                .first;
         add(of_line->second, active.fault, cluster_.up());
     }
     std::vector<std::string> faults;

@@ -31,6 +31,7 @@ class FaultsInForce {
     struct Noted {
         const Step* step = nullptr;
         Time began;
+        bool had_traffic = false;
     };
 
     const kv::Cluster& cluster_;

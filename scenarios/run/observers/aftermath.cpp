@@ -234,7 +234,7 @@ std::string stacks_of(const kv::Cluster& cluster) {
     std::string text;
     try {
         for (const NodeId server : cluster.up()) {
-            const std::string stacks = cluster.stacks(server);
+            const std::string stacks = cluster.consensus(server).stacks();
             for (const std::string_view line : lines_of(stacks))
                 text += fmt::format("{}: {}\n", name_of(server), line);
         }

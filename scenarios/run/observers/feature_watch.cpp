@@ -50,6 +50,7 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
     bool verifies_packets() const override { return inner_->verifies_packets(); }
     void attach(const raft::StateMachine& machine) override { inner_->attach(machine); }
     std::string stacks() const override { return inner_->stacks(); }
+    const void* started_server() const override { return inner_->started_server(); }
 
   private:
     // A library that decides itself when to take a snapshot may wait for this many entries.

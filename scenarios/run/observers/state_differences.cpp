@@ -32,6 +32,7 @@ std::string difference_at(NodeId id, const kv::Cluster& cluster) {
         if (!clause.empty()) return sentence(clause);
     }
     // No other server shows a difference. Check whether a snapshot of this store loses something.
+    if (store->application() != nullptr) return {};  // its own checks do that
     const auto loaded = kv::Store::restore(store->snapshot(), cluster.settings().session_expiry);
     if (!loaded || loaded->hash() == store->hash()) return {};
     return sentence(difference_of(*loaded, "in the snapshot", *store, "in the store"));

@@ -118,7 +118,7 @@ Duration recovery_bound(const Setup& setup) {
 
 kv::OperationKind operation_kind(OperationKind kind) {
     using enum linearizability::Kind;
-    return std::array{put, get, remove, append, cas}[static_cast<std::size_t>(kind)];
+    return std::array{put, get, remove, append, cas, call}[static_cast<std::size_t>(kind)];
 }
 
 // Both lists have the same order, but the trace's begins with `other`.

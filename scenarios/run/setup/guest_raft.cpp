@@ -314,6 +314,8 @@ std::string GuestRaft::obstacle(const Scenario& scenario, Remedy remedy) const {
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
         if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);
+    if (scenario.setup.application && !has(Feature::sessions))
+        return reason_for_lacking(Feature::sessions, adapter_);
     std::optional<UnmetLine> line = first_obstacle(scenario, lacking);
     if (line) line->reason = reason_for_lacking(*line->need, adapter_);
     if (!line) line = first_unknown_request(scenario, *this);

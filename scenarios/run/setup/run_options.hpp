@@ -62,6 +62,11 @@ struct RunOptions {
     std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
     bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
     kv::ClusterObserver* observer = nullptr;
+    // Returns the factory of one run's applications. Only a scenario with the line `application`
+    // needs it.
+    std::function<kv::ApplicationFactory()> application{};
+    // If set, run_here() first asks it for the value of `abort`.
+    std::function<std::optional<Abort>(const Scenario&, const RunOptions&)> foresee_abort{};
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

@@ -212,6 +212,7 @@ std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, c
 namespace {
 
 kv::Request request_of(const ClientOperation& operation) {
+    if (operation.kind == OperationKind::call) return kv::Request::call(operation.value);
     kv::Request request = kv::Request::get(operation.key);
     request.kind = operation_kind(operation.kind);
     if (operation.kind == OperationKind::cas) request.expected = operation.expected;

@@ -64,21 +64,27 @@ scenarios::RunOptions Case::watching_options() {
 
 CaseEnd Case::run(const std::function<void(Cluster&)>& body) {
     advance([this] { return loop_.begin(); });
-    try {
-        end_if_over();
-        Cluster cluster(*this);
-        body(cluster);
-    } catch (...) {
-        note_exception();
-    }
+    play(body);
     // The predicates may refer to the body's variables, which are gone.
     invariants_.clear();
     goals_.clear();
+    if (!has_finished())
+        play([this](Cluster& cluster) { cluster.await_background(end_.last_call); });
     finish();
     end_.recording = recording_.scenario();
     label(end_.recording);
     if (must_run_again_) end_.result.reset();
     return std::move(end_);
+}
+
+void Case::play(const std::function<void(Cluster&)>& part) {
+    try {
+        end_if_over();
+        Cluster cluster(*this);
+        part(cluster);
+    } catch (...) {
+        note_exception();
+    }
 }
 
 void Case::object(Objection objection) {
@@ -195,9 +201,12 @@ bool Case::wait_until(const Predicate& predicate, whitewater::Duration timeout, 
     };
     while (!is_over()) {
         if (cluster().world().now() >= end) return false;
-        recording_.foresee(step_after(end));
-        advance([&] { return loop_.wait_until(is_over, end); });
-        const std::string line = step_after(has_run_ended_ ? end : cluster().world().now());
+        Cluster view(*this);
+        const std::optional<Duration> due = background_.advance(view);
+        const Time wake = due ? std::min(end, Time{due->count()}) : end;
+        recording_.foresee(step_after(wake));
+        advance([&] { return loop_.wait_until(is_over, wake); });
+        const std::string line = step_after(has_run_ended_ ? wake : cluster().world().now());
         record_and_run(recording_.parse(line).value().front(), caller);
         end_if_over();
     }
@@ -205,9 +214,15 @@ bool Case::wait_until(const Predicate& predicate, whitewater::Duration timeout, 
     return true;
 }
 
+void Case::wait_for_clients(const Predicate& have_ended, Caller caller) {
+    while (!wait_until(have_ended, seconds(600), caller)) {
+    }
+}
+
 void Case::confirm(std::size_t step, const scenarios::Outcome& outcome) {
     end_if_over();
     const auto& call = std::get<scenarios::ClientOperation>(recording().steps.at(step).action);
+    if (call.outcomes.empty()) return;  // an outcome would make the step wait
     const bool is_weaker = outcome.kind == scenarios::Outcome::Kind::any_answer &&
                            call.outcomes.front().kind != scenarios::Outcome::Kind::any_outcome;
     if (!is_weaker) recording_.demand(step, outcome);
@@ -216,8 +231,12 @@ void Case::confirm(std::size_t step, const scenarios::Outcome& outcome) {
 // The live run has gone on after this operation, whereas the recording now fails there.
 void Case::refute(std::size_t step, const scenarios::Outcome& outcome, Caller caller) {
     end_if_over();
-    recording_.demand(step, outcome);
-    recording_.cut_after(step);
+    if (std::get<scenarios::ClientOperation>(recording().steps.at(step).action).outcomes.empty()) {
+        recording_.expect(step, outcome, caller);
+    } else {
+        recording_.demand(step, outcome);
+        recording_.cut_after(step);
+    }
     end_.last_call = caller;
     has_run_ended_ = true;
     must_run_again_ = true;
@@ -264,6 +283,7 @@ void Case::check_predicates() {
 
 void Case::recover(Caller caller) {
     begin_action(caller);
+    Cluster(*this).await_background(caller);
     finish();
     // The body may rely on a recovery, but the run may have ended without one.
     if (!end_.result || !testing::has_reached_its_end(*end_.result)) has_run_ended_ = true;
@@ -342,6 +362,14 @@ void Recording::foresee(const std::string& line) {
 
 void Recording::demand(std::size_t step, const scenarios::Outcome& outcome) {
     std::get<scenarios::ClientOperation>(scenario_.steps.at(step).action).outcomes = {outcome};
+}
+
+void Recording::expect(std::size_t step, const scenarios::Outcome& outcome, Caller caller) {
+    const std::string name = fmt::format("operation{}", step + 1);
+    std::get<scenarios::ClientOperation>(scenario_.steps.at(step).action).name = name;
+    scenarios::Step check;
+    check.action = scenarios::Expect{{scenarios::HasOutcome{name, {outcome}}, {}}};
+    add(std::move(check), caller);
 }
 
 void Recording::cut_after(std::size_t step) {

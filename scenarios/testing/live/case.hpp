@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 #include <whitewater/detail/property_search.hpp>
@@ -14,6 +15,7 @@
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/run/run_loop.hpp"
 #include "scenarios/testing/case_source.hpp"
+#include "scenarios/testing/live/background.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
 
@@ -35,6 +37,8 @@ class Recording {
     // Makes the operation of an earlier step demand an outcome.
     void demand(std::size_t step, const scenarios::Outcome& outcome);
     void cut_after(std::size_t step);
+    // Adds a step that demands the outcome of an earlier operation, which didn't wait.
+    void expect(std::size_t step, const scenarios::Outcome& outcome, Caller caller);
 
     const scenarios::Scenario& scenario() const { return scenario_; }
 
@@ -59,6 +63,7 @@ class Observations final : public kv::ClusterObserver {
     }
     // The history calls such an outcome unknown, because a copy of the request may still arrive.
     void on_result(OperationId op, const kv::OperationResult& result, Time now) override {
+        ended_.insert(op);
         if (result.ending == kv::OperationResult::Ending::refused) refusals_[op.value] = now;
     }
 
@@ -67,6 +72,7 @@ class Observations final : public kv::ClusterObserver {
         if (log == logs_.end() || index >= log->second.size()) return std::nullopt;
         return log->second[index];
     }
+    bool has_ended(OperationId op) const { return ended_.contains(op); }
     std::optional<Time> time_of_refusal(OperationId op) const {
         const auto refusal = refusals_.find(op.value);
         return refusal == refusals_.end() ? std::nullopt : std::optional(refusal->second);
@@ -76,6 +82,7 @@ class Observations final : public kv::ClusterObserver {
     using Entries = std::vector<std::optional<LogEntry>>;  // by index
     std::map<NodeId, Entries> logs_;
     std::map<std::uint64_t, Time> refusals_;  // by operation
+    std::set<OperationId> ended_;
 };
 
 // No exception may pass through the simulator. So whatever goes wrong during an event is only
@@ -97,6 +104,8 @@ class Case {
     void require(const std::string& line, Caller caller);
     // Returns false after the timeout.
     bool wait_until(const Predicate& predicate, whitewater::Duration timeout, Caller caller);
+    // Waits for operations to end, which their clients' timeouts make certain.
+    void wait_for_clients(const Predicate& have_ended, Caller caller);
     // Makes an earlier operation demand the outcome, which it has had or not.
     void confirm(std::size_t step, const scenarios::Outcome& outcome);
     [[noreturn]] void refute(std::size_t step, const scenarios::Outcome& outcome, Caller caller);
@@ -104,6 +113,8 @@ class Case {
     void sometimes(const std::string& description, Predicate predicate, Caller caller);
     void recover(Caller caller);
 
+    Background& background() { return background_; }
+    bool has_finished() const { return end_.result.has_value(); }
     const scenarios::RunLoop& loop() const { return loop_; }
     const kv::Cluster& cluster() const { return loop_.cluster(); }
     const Observations& observations() const { return observations_; }
@@ -130,12 +141,14 @@ class Case {
     bool evaluate(const Predicate& predicate);
     void check_predicates();
     void note_exception();
+    void play(const std::function<void(Cluster&)>& part);
     void finish();
 
     scenarios::Scenario start_;
     SharedByCases& shared_;
     Recording recording_;
     Observations observations_;
+    Background background_{static_cast<int>(start_.setup.clients)};
     std::vector<Invariant> invariants_;
     std::vector<OpenGoal> goals_;
     bool is_in_predicate_ = false;
@@ -156,9 +169,6 @@ inline Node node_of(NodeId id) {
 inline std::string text_of(Duration duration) {
     return to_text(microseconds(duration.count()));
 }
-
-// Returns the first word of the step that injects it.
-const char* verb_of(Outage::Kind kind);
 
 // Returns the operation with this index in the history.
 Operation operation_at(std::size_t index, const Case& live);

@@ -1,22 +1,55 @@
 // The cases of simulate(): the runs of a test's body.
+#include <cxxabi.h>
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <typeinfo>
+
+#include "scenarios/testing/application/referee.hpp"
 #include "scenarios/testing/live/case.hpp"
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/start.hpp"
+#include "scenarios/verdict/findings/crash.hpp"
 
 namespace whitewater::test::detail {
 
 namespace {
 
+// Returns "Bank" for a my::Bank. If none can be made, the first case will say why.
+std::string class_name_in(const UserCode& code) {
+    try {
+        const UserMachine machine(code);
+        const StateMachine& object = machine.object();
+        const std::unique_ptr<char, void (*)(void*)> name(
+            abi::__cxa_demangle(typeid(object).name(), nullptr, nullptr, nullptr), std::free);
+        return scenarios::function_in(name.get());
+    } catch (const raft::ConsensusFailure&) {
+        return "StateMachine";
+    }
+}
+
 class LiveCases final : public CaseSource {
   public:
-    LiveCases(const Options& options, const std::function<void(Cluster&)>& body)
-        : CaseSource(Author::body), options_(options), body_(body) {}
+    // Shrinking outlives the body, so all runs get the state machine while this object lives.
+    LiveCases(const UserCode& code, const std::function<void(Cluster&)>& body)
+        : CaseSource(Author::body), code_(code), body_(body) {
+        if (code.options.state_machine)
+            testing::run_options().application = [code] { return refereed_applications(code); };
+    }
+    ~LiveCases() override { testing::run_options().application = nullptr; }
+    LiveCases(const LiveCases&) = delete;
+    LiveCases& operator=(const LiveCases&) = delete;
 
     Objection prepare(const SharedByCases& shared) override {
-        Result<scenarios::Scenario> start = start_of(options_);
+        Result<scenarios::Scenario> start = start_of(code_.options);
         if (!start) return shared.about_test(Objection::Kind::mistake, to_text(start.errors()[0]));
         start_ = std::move(start.value());
         start_.source.file = shared.name;
+        if (code_.options.state_machine)
+            start_.setup.application = fmt::format("{} in {}", class_name_in(code_), shared.name);
+        else if (code_.options.model)
+            return shared.about_test(Objection::Kind::mistake,
+                                     "Options::model needs a state_machine to compare with");
         const std::string obstacle = testing::obstacle_for_raft(start_);
         return obstacle.empty() ? Objection{} : shared.about_test(Objection::Kind::skip, obstacle);
     }
@@ -32,15 +65,16 @@ class LiveCases final : public CaseSource {
     }
 
   private:
-    const Options& options_;
+    UserCode code_;
     const std::function<void(Cluster&)>& body_;
     scenarios::Scenario start_;
 };
 
 }  // namespace
 
-Cases live_cases(const Options& options, const std::function<void(Cluster&)>& body) {
-    return std::make_shared<LiveCases>(options, body);
+Cases live_cases(const Options& options, const std::function<void(Cluster&)>& body,
+                 Objection (*current_exception)()) {
+    return std::make_shared<LiveCases>(UserCode{options, current_exception}, body);
 }
 
 }  // namespace whitewater::test::detail

@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include "scenarios/run/setup/cluster_settings.hpp"
+#include "scenarios/testing/application/referee.hpp"
 #include "scenarios/testing/live/case.hpp"
+#include "scenarios/testing/raft_under_test.hpp"
 
 namespace whitewater::test {
 
@@ -94,6 +96,24 @@ std::optional<std::string> ClusterView::value(Node node, const std::string& key,
                         caller);
     const kv::Store* store = case_->cluster().store(existing_server(*case_, node, caller));
     return store == nullptr ? std::nullopt : store->read(key);
+}
+
+const StateMachine* ClusterView::state_machine(Node node, Caller caller) const {
+    if (!case_->recording().setup.application)
+        case_->end_with(Objection::Kind::mistake, "state() needs Options::state_machine", caller);
+    const kv::Store* store = case_->cluster().store(existing_server(*case_, node, caller));
+    return store == nullptr ? nullptr : &detail::object_in(*store->application());
+}
+
+const void* ClusterView::started_server(Node node, Caller caller) const {
+    if (!testing::raft_under_test().has_objects_of_test)
+        case_->end_with(Objection::Kind::mistake,
+                        "server_object() needs an adapter without threads, which WHITEWATER_RAFT "
+                        "or WHITEWATER_ADAPTER names",
+                        caller);
+    const NodeId id = existing_server(*case_, node, caller);
+    const bool is_up = case_->cluster().store(id) != nullptr;
+    return is_up ? case_->cluster().consensus(id).started_server() : nullptr;
 }
 
 std::vector<Operation> ClusterView::history() const {

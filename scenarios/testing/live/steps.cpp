@@ -1,96 +1,18 @@
-// Turns the calls of a test into steps: its clients, workloads, waits, faults, and outages.
+// Turns the calls of a Cluster into steps: its workloads, waits, and faults.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <set>
-#include <stdexcept>
 #include <utility>
 
 #include "scenarios/language/print/print.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/testing/live/case.hpp"
 
 namespace whitewater::test {
 
 using detail::Objection;
-using OutcomeKind = scenarios::Outcome::Kind;
-
-namespace {
-
-void require_call(const detail::Case* origin) {
-    if (origin == nullptr) throw std::logic_error("this Reply is the result of no call");
-}
-
-}  // namespace
-
-void Reply::expect_ok(Caller caller) const {
-    require_call(case_);
-    const scenarios::Outcome demanded{kind == Kind::get ? OutcomeKind::any_answer : OutcomeKind::ok,
-                                      ""};
-    if (!ok()) case_->refute(step_, demanded, caller);
-    case_->confirm(step_, demanded);
-}
-
-void Reply::expect_value(const std::optional<std::string>& wanted, Caller caller) const {
-    require_call(case_);
-    if (kind != Kind::get)
-        case_->end_with(Objection::Kind::mistake, "only a get has a value; call expect_ok()",
-                        caller);
-    const scenarios::Outcome demanded{wanted ? OutcomeKind::value : OutcomeKind::none,
-                                      wanted.value_or("")};
-    case_->require("c1 get x " + scenarios::print_outcomes({demanded}), caller);
-    if (!ok() || value != wanted) case_->refute(step_, demanded, caller);
-    case_->confirm(step_, demanded);
-}
-
-Client Client::via(Node server) const {
-    Client handle = *this;
-    handle.via_ = server;
-    return handle;
-}
-
-Reply Client::call(const char* verb, const std::vector<std::string>& texts, Caller caller) const {
-    const auto clients = static_cast<int>(case_->recording().setup.clients);
-    if (number_ < 1 || number_ > clients)
-        case_->end_with(
-            Objection::Kind::mistake,
-            fmt::format("there is no c{}, because Options::clients is {}", number_, clients),
-            caller);
-    std::string line = fmt::format("c{} {}", number_, verb);
-    for (const std::string& text : texts) line += " " + scenarios::print_text(text);
-    if (via_) line += " via " + to_string(*via_);
-    case_->perform(line + " -> any outcome", caller);
-
-    const linearizability::History& history = case_->cluster().operations().history();
-    const std::size_t index = history.find(case_->loop().last_operation()).value();
-    Reply reply;
-    static_cast<Operation&>(reply) = detail::operation_at(index, *case_);
-    reply.case_ = case_;
-    reply.step_ = case_->recording().steps.size() - 1;
-    return reply;
-}
-
-Reply Client::get(const std::string& key, Caller caller) const {
-    return call("get", {key}, caller);
-}
-
-Reply Client::put(const std::string& key, const std::string& value, Caller caller) const {
-    return call("put", {key, value}, caller);
-}
-
-Reply Client::append(const std::string& key, const std::string& value, Caller caller) const {
-    return call("append", {key, value}, caller);
-}
-
-Reply Client::remove(const std::string& key, Caller caller) const {
-    return call("delete", {key}, caller);
-}
-
-Reply Client::cas(const std::string& key, const std::string& expected, const std::string& value,
-                  Caller caller) const {
-    return call("cas", {key, expected, value}, caller);
-}
 
 Client Cluster::client(int number) {
     return {*case_, number};
@@ -121,8 +43,18 @@ void Cluster::start_workload(const Workload& workload, Caller caller) {
     step(fmt::format("{} on {} keys every 10ms..50ms", line, workload.keys), caller);
 }
 
+void Cluster::start_calls(const std::vector<std::string>& commands, Duration pause, Caller caller) {
+    case_->require("c1 call x\nwait " + detail::text_of(pause), caller);
+    case_->background().add(
+        detail::Background::CallPlan{{commands.begin(), commands.end()}, pause, now(), caller});
+    case_->background().advance(*this);
+}
+
 void Cluster::stop_workload(Caller caller) {
-    step("stop load", caller);
+    case_->background().drop_calls();
+    const scenarios::Scenario& so_far = case_->recording();
+    if (!so_far.setup.application || has_step_of<scenarios::Load>(so_far))
+        step("stop load", caller);
 }
 
 // Turns a test's waits and faults into steps.
@@ -132,7 +64,11 @@ void Cluster::step(const std::string& line, Caller caller) {
 }
 
 void Cluster::run_for(Duration duration, Caller caller) {
-    step("wait " + detail::text_of(duration), caller);
+    const Duration end = now() + duration;
+    do {
+        const Duration due = case_->background().advance(*this).value_or(end);
+        step("wait " + detail::text_of(std::min(due, end) - now()), caller);
+    } while (now() < end);
 }
 
 void Cluster::run_until(const std::string& description, const Predicate& predicate,
@@ -201,55 +137,25 @@ void Cluster::recover(Caller caller) {
     case_->recover(caller);
 }
 
-// Injects a plan of outages. Its limits are applied here, and not by the generator, so that
-// shrinking can't break them.
-
-namespace {
-
-using OutageEnds = std::map<Node, Duration>;
-
-// Returns a running server without an outage, and prefers one that is the target.
-std::optional<Node> victim_of(const Outage& outage, const Cluster& cluster, const OutageEnds& ends,
-                              Caller caller) {
-    const std::optional<Node> leader = cluster.leader(caller);
-    std::optional<Node> substitute;
-    for (const Node node : cluster.nodes()) {
-        if (ends.contains(node) || cluster.role(node, caller) == Role::down) continue;
-        if ((node == leader) == (outage.target == Outage::Target::leader)) return node;
-        if (!substitute) substitute = node;
-    }
-    return substitute;
+void Cluster::start_outages(const std::vector<Outage>& plan, OutageLimits limits, Caller caller) {
+    if (limits.max_down < 1)
+        case_->end_with(Objection::Kind::mistake, "max_down must be at least 1", caller);
+    case_->background().add({{plan.begin(), plan.end()}, limits, now(), caller});
+    case_->background().advance(*this);
 }
 
-// Waits until at most `count` outages are left.
-void outlast(std::size_t count, OutageEnds& ends, Cluster& cluster, Caller caller) {
-    while (true) {
-        // At the very time of its end, an outage may still be in force.
-        std::erase_if(ends, [&](const auto& end) { return end.second < cluster.now(); });
-        if (ends.size() <= count) return;
-        Duration first = Duration::max();
-        for (const auto& end : ends) first = std::min(first, end.second);
-        cluster.run_for(first - cluster.now() + std::chrono::milliseconds(1), caller);
-    }
+void Cluster::await_background(Caller caller) {
+    detail::Background& background = case_->background();
+    while (const std::optional<Duration> due = background.advance(*this))
+        step("wait " + detail::text_of(*due - now()), caller);
+    if (background.has_open_calls())
+        case_->wait_for_clients([&](const ClusterView&) { return !background.has_open_calls(); },
+                                caller);
 }
-
-}  // namespace
 
 void Cluster::inject(const std::vector<Outage>& plan, OutageLimits limits, Caller caller) {
-    if (limits.max_down < 1)
-        case_->end_with(detail::Objection::Kind::mistake, "max_down must be at least 1", caller);
-    OutageEnds ends;
-    for (const Outage& outage : plan) {
-        if (outage.delay != Duration::zero()) run_for(outage.delay, caller);
-        outlast(static_cast<std::size_t>(limits.max_down) - 1, ends, *this, caller);
-        const std::optional<Node> victim = victim_of(outage, *this, ends, caller);
-        if (!victim) continue;
-        step(fmt::format("{} {} for {}", detail::verb_of(outage.kind), to_string(*victim),
-                         detail::text_of(outage.duration)),
-             caller);
-        ends[*victim] = now() + outage.duration;
-    }
-    outlast(0, ends, *this, caller);
+    start_outages(plan, limits, caller);
+    await_background(caller);
 }
 
 }  // namespace whitewater::test

@@ -21,13 +21,9 @@ Operation::Outcome outcome_of(linearizability::Outcome outcome) {
 
 }  // namespace
 
-const char* detail::verb_of(Outage::Kind kind) {
-    return name_in<Outage::Kind::pause>(std::array{"isolate", "crash", "kill", "pause"}, kind);
-}
-
 Operation detail::operation_at(std::size_t index, const Case& live) {
     const auto& recorded = live.cluster().operations().history().operations()[index];
-    static_assert(int(Operation::Kind::cas) == int(linearizability::Kind::cas));
+    static_assert(int(Operation::Kind::call) == int(linearizability::Kind::call));
     Operation operation{.client = static_cast<int>(recorded.client.value - client(0).value),
                         .kind = static_cast<Operation::Kind>(recorded.request.kind),
                         .key = std::string(recorded.request.key),
@@ -35,6 +31,7 @@ Operation detail::operation_at(std::size_t index, const Case& live) {
                         .outcome = outcome_of(recorded.response.outcome),
                         .invoked = Duration(recorded.call_time.us),
                         .is_added_by_whitewater = live.loop().is_of_liveness_phase(index)};
+    if (operation.kind == Operation::Kind::call) operation.key.clear();
     if (operation.kind == Operation::Kind::cas)
         operation.expected = recorded.request.expected_value();
     if (operation.ok() && recorded.response.value) operation.value = *recorded.response.value;
@@ -84,13 +81,13 @@ std::ostream& operator<<(std::ostream& out, Operation::Outcome outcome) {
 std::ostream& operator<<(std::ostream& out, const Operation& operation) {
     using enum Operation::Kind;
     using scenarios::print_text;
-    constexpr std::array verbs{"get", "put", "delete", "append", "cas"};
-    out << fmt::format("c{} {} {}", operation.client, name_in<cas>(verbs, operation.kind),
-                       print_text(operation.key));
+    constexpr std::array verbs{"get", "put", "delete", "append", "cas", "call"};
+    out << fmt::format("c{} {}", operation.client, name_in<call>(verbs, operation.kind));
+    if (operation.kind != call) out << ' ' << print_text(operation.key);
     if (operation.expected) out << ' ' << print_text(*operation.expected);
     if (operation.kind != get && operation.kind != remove)
         out << ' ' << print_text(operation.argument);
-    if (operation.kind == get && operation.ok())
+    if ((operation.kind == get || operation.kind == call) && operation.ok())
         out << " -> " << (operation.value ? print_text(*operation.value) : "none");
     else
         out << " -> " << operation.outcome;
@@ -101,10 +98,9 @@ std::ostream& operator<<(std::ostream& out, const Operation& operation) {
 }
 
 std::ostream& operator<<(std::ostream& out, const Outage& outage) {
-    return out << fmt::format("after {} {} {} for {}", detail::text_of(outage.delay),
-                              detail::verb_of(outage.kind),
-                              outage.target == Outage::Target::leader ? "leader" : "follower",
-                              detail::text_of(outage.duration));
+    const bool is_of_leader = outage.target == Outage::Target::leader;
+    return out << "after " << detail::text_of(outage.delay) << ' '
+               << detail::step_for(outage, is_of_leader ? "leader" : "follower");
 }
 
 }  // namespace whitewater::test

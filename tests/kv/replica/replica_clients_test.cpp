@@ -130,8 +130,8 @@ TEST_F(ReplicaClients, AProposalSupersededByAnotherCommandIsRefused) {
     EXPECT_EQ(harness->replica().store().read("x"), "another's");
 }
 
-// After a truncation, another proposal got the same index. Only that one is answered.
-TEST_F(ReplicaClients, AProposalWhoseIndexWasReusedGetsNoAnswer) {
+// After a truncation, another proposal got the same index. Only one can be committed.
+TEST_F(ReplicaClients, AProposalWhoseIndexWasReusedIsRefusedAtTheCommit) {
     start();
     harness->ask(1, 1, Request::put("x", "1"));
     run();
@@ -139,11 +139,34 @@ TEST_F(ReplicaClients, AProposalWhoseIndexWasReusedGetsNoAnswer) {
     term = 3;
     harness->ask(2, 1, Request::put("y", "2"));
     run();
+    EXPECT_TRUE(replies(1).empty());
     commit = raft::Index{1};
     nudge();
-    EXPECT_TRUE(replies(1).empty());
+    ASSERT_EQ(replies(1).size(), 1U);
+    EXPECT_EQ(replies(1)[0].status, ReplyStatus::refused);
     ASSERT_EQ(replies(2).size(), 1U);
     EXPECT_EQ(replies(2)[0].entry_term, 3U);
+}
+
+// The entries 1 and 2 were proposed here, but the leader's snapshot has only the first command.
+TEST_F(ReplicaClients, ASnapshotAnswersOrRefusesTheProposalsThatItCovers) {
+    start();
+    for (const std::uint32_t ordinal : {1U, 2U}) {
+        harness->ask(ordinal, 1, Request::append("x", "a"));
+        run();
+    }
+    Store leaders;
+    leaders.apply(decode_command(harness->script.commands.front()).value(), 1, 1);
+    const Bytes state = leaders.snapshot();
+    harness->script.react = [&state](const std::string&, Effects& effects) {
+        effects.restore = raft::Restore{{raft::Term{2}, raft::Index{2}}, state};
+    };
+    nudge();
+    ASSERT_EQ(replies(1).size(), 1U);
+    EXPECT_EQ(replies(1)[0].status, ReplyStatus::done);
+    EXPECT_EQ(replies(1)[0].index, 1U);
+    ASSERT_EQ(replies(2).size(), 1U);
+    EXPECT_EQ(replies(2)[0].status, ReplyStatus::refused);
 }
 
 TEST_F(ReplicaClients, AFollowerNamesTheLeader) {

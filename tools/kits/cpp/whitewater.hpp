@@ -52,6 +52,7 @@
 
 #include <cstring>
 #include <optional>
+#include <stdexcept>
 #include <system_error>
 #include <whitewater/crashes.hpp>
 #include <whitewater/host.hpp>
@@ -95,9 +96,24 @@ class Server {
     // WW_SUPPORTS_SAVE_ERRORS, only without threads. All results of Host::begin_save() up to this
     // one have failed, unless on_saved() has covered them. See WW_SAVE_FAILED in whitewater.h.
     virtual void on_save_failed(SaveId /*save*/, std::errc /*error*/) {}
+    // WW_OWN_STATE. Takes the place of on_propose() and on_read(). Calls Host::answer() or
+    // Host::refuse(), now or later.
+    virtual void on_request(RequestId /*id*/, const Request& /*request*/) {
+        throw std::logic_error("a server with WW_OWN_STATE must override on_request()");
+    }
+    // Runs one of Raft::operations, with a random number for its choices.
+    virtual void on_operation(const std::string& /*name*/, std::uint64_t /*random*/) {}
+
+    // Returns the server of what this kit's start() has returned, for server_object() in a test.
+    static const Server* behind(const void* started);
 };
 
 namespace internal {
+
+// The part of an Instance that doesn't depend on your class.
+struct Started {
+    const Server* object = nullptr;  // null if its constructor has thrown
+};
 
 // The argument of describe(), for threads/main.cpp.
 inline const Raft* description = nullptr;
@@ -135,7 +151,7 @@ inline Start start_of(const ww_start& from, const std::vector<ww_option>& option
 
 // Adapts your Server to the functions of whitewater.h: start, step, status, and crash.
 template <class Mine>
-class Instance {
+class Instance : public Started {
   public:
     Instance(ww_harness* harness, const ww_start& from, const Raft& raft)
         : host_(harness, Time(from.now_us)), initial_members_(from.member_count) {
@@ -148,6 +164,7 @@ class Instance {
 #endif
         if (from.folder != nullptr) host_.store_.begin();
         guarded([&] { server_.emplace(host_, start_of(from, raft.options)); });
+        if (server_) object = &*server_;
         if (from.folder != nullptr) host_.store_.require_recovery("its constructor returns");
     }
 
@@ -159,6 +176,10 @@ class Instance {
         if (watch_call != nullptr) watch_call(nullptr, destroy, unused);
     }
 #endif
+
+    static Instance* behind(void* started) {
+        return static_cast<Instance*>(static_cast<Started*>(started));
+    }
 
     void step(const ww_event& event) {
         host_.now_ = Time(event.now_us);
@@ -205,6 +226,10 @@ class Instance {
                 return server.on_propose(event.id, text_of(event.data));
             case WW_READ:
                 return server.on_read(event.id);
+            case WW_REQUEST:
+                return server.on_request(event.id, request_in(text_of(event.data)));
+            case WW_OPERATION:
+                return server.on_operation(text_of(event.data), event.id);
             case WW_SNAPSHOT_TAKEN:
                 return server.on_snapshot(event.id, text_of(event.data));
             case WW_TRANSFER_LEADERSHIP:
@@ -246,6 +271,10 @@ class Instance {
 
 }  // namespace internal
 
+inline const Server* Server::behind(const void* started) {
+    return started == nullptr ? nullptr : static_cast<const internal::Started*>(started)->object;
+}
+
 // Returns what whitewater_raft() must return for your class, which derives from Server: the table
 // of C functions through which Whitewater starts and drives it. The table and a copy of the
 // description are static, because Whitewater keeps pointers to them.
@@ -275,14 +304,14 @@ const ww_raft* describe(const Raft& description) {
     raft.checked_snapshot = kept.checked_snapshot;
     raft.rot_option = kept.rot_option;
     raft.save_errors_option = kept.save_errors_option;
+    raft.requests = kept.requests;
+    raft.operations = kept.operations;
     raft.start = [](ww_harness* harness, const ww_start* from) -> void* {
-        return new Instance(harness, *from, kept);
+        return static_cast<internal::Started*>(new Instance(harness, *from, kept));
     };
-    raft.step = [](void* self, const ww_event* event) {
-        static_cast<Instance*>(self)->step(*event);
-    };
-    raft.status = [](void* self, ww_status* out) { static_cast<Instance*>(self)->report(*out); };
-    raft.crash = [](void* self) { delete static_cast<Instance*>(self); };
+    raft.step = [](void* self, const ww_event* event) { Instance::behind(self)->step(*event); };
+    raft.status = [](void* self, ww_status* out) { Instance::behind(self)->report(*out); };
+    raft.crash = [](void* self) { delete Instance::behind(self); };
     if (kept.bootstrap_entry != nullptr)
         raft.bootstrap_entry = [](const ww_member* members, std::uint32_t count) {
             static Entry entry;  // Whitewater reads its bytes after this call

@@ -1,4 +1,5 @@
-// Property tests of a Raft cluster, with GoogleTest and RapidCheck. Link whitewater::testing.
+// Property tests of a Raft cluster, and of your state machine on it, with GoogleTest and
+// RapidCheck. Link whitewater::testing.
 //
 //     #include <whitewater/test.hpp>  // includes <gtest/gtest.h> and <rapidcheck.h>
 //     using namespace whitewater::test;
@@ -23,6 +24,9 @@
 // false; use ASSERT_NO_FATAL_FAILURE. Call and assert only on the body's thread. If the Raft lacks
 // what a call needs, the test is skipped.
 //
+// A failed assert() or a segfault fails only its test, with a shrunk scenario. A copy of the
+// process, which simulate() has forked, then goes on with the other tests.
+//
 // Structs grow only at their end.
 #pragma once
 
@@ -31,8 +35,10 @@
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
+#include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 #include <whitewater/detail/property_search.hpp>
 
@@ -73,12 +79,48 @@ struct LogEntry {
     bool operator==(const LogEntry&) const = default;
 };
 
-// One operation of a client on the key-value store, including its retries.
+// A simple specification of your service, for Options::model. It must give the same answers.
+class ReferenceModel {
+  public:
+    virtual ~ReferenceModel() = default;
+    virtual std::string apply(std::string_view command) = 0;
+};
+
+// Your replicated service, for Options::state_machine. Each start of a server gets a new object,
+// and Whitewater makes further ones for these checks, which run for each call:
+//
+// - All objects give the same answer, and reach the same digest().
+// - That also holds for a new object, and for a used one, which restore() has just given the
+//   snapshot from before the call.
+//
+// So objects must share no state, and use no clock or random numbers: put those into the command.
+// An exception, or a failed assertion of any kind, fails the test. The shrinker removes calls, so
+// answer a command that makes no sense in the present state with an error, and don't assert.
+class StateMachine : public ReferenceModel {
+  public:
+    // Executes a committed command, and returns its answer. A client's retries never get here.
+    // Commands, answers, and snapshots may be any bytes.
+    std::string apply(std::string_view command) override = 0;
+    virtual std::string snapshot() const = 0;
+    // Replaces the whole state.
+    virtual void restore(std::string_view snapshot) = 0;
+    // Returns equal bytes for equal states. Override it if snapshot() doesn't, as when it iterates
+    // over a hash table. Reports quote it, so prefer text.
+    virtual std::string digest() const { return snapshot(); }
+};
+
+// Returns a function that makes a T from copies of these arguments.
+template <class T, class... Argument>
+auto make(Argument... arguments) {
+    return [=] { return std::make_unique<T>(arguments...); };
+}
+
+// One operation of a client, including its retries. All but a call go to the key-value store.
 struct Operation {
-    enum class Kind { get, put, remove, append, cas };
+    enum class Kind { get, put, remove, append, cas, call };
     enum class Outcome {
         unknown,  // it is still open, or has timed out; it may take effect at any time, or never
-        ok,
+        ok,       // for a call: it has an answer, whatever that says
         failed,   // a cas has found another value
         refused,  // by each server that was asked; only a duplicated request could take effect
     };
@@ -86,10 +128,10 @@ struct Operation {
     int client = 0;
     Kind kind{};
     std::string key{};
-    std::string argument{};                 // the value that it writes or appends
+    std::string argument{};                 // the value that it writes or appends, or its command
     std::optional<std::string> expected{};  // by a cas
     Outcome outcome{};
-    std::optional<std::string> value{};  // returned by a get; nullopt: no such key, or not ok()
+    std::optional<std::string> value{};  // of a get or a call; nullopt: no such key, or not ok()
     Duration invoked{};
     std::optional<Duration> completed{};  // nullopt if the outcome is unknown
     bool is_added_by_whitewater = false;  // recover() writes and reads to see that all works
@@ -99,27 +141,46 @@ struct Operation {
     bool completed_within(Duration limit) const;
 };
 
-// The result of a Client's call.
+// The result of a Client's operation.
 struct Reply : Operation {
     // Fails the test unless ok() is true.
     void expect_ok(Caller caller = {}) const;
-    // Fails the test unless this get is ok(), and has returned `wanted`; nullopt: no such key.
+    // Fails the test unless this get or call is ok(), and has returned `wanted`; nullopt: no key.
     void expect_value(const std::optional<std::string>& wanted, Caller caller = {}) const;
 
   private:
-    friend class Client;
+    friend class PendingReply;
     detail::Case* case_ = nullptr;
     std::size_t step_ = 0;
 };
 
-// A handle to a simulated client. It finds the leader and retries, as a real client would. Each
-// call waits until it has an answer, or gives up after 5 s. Partitions don't separate a client from
-// any server. Keys and values must be UTF-8.
+// An operation that a client has begun, or queued behind its earlier ones.
+class PendingReply {
+  public:
+    // Returns true if it has an answer, or if its client has given up.
+    bool is_done() const;
+    // Waits until is_done().
+    Reply await(Caller caller = {}) const;
+
+  private:
+    friend class Client;
+    explicit PendingReply(detail::Case& in_case);
+
+    detail::Case* case_;
+    std::size_t step_;
+    std::uint64_t operation_;
+};
+
+// A handle to a simulated client. It finds the leader and retries, as a real client would. An
+// operation waits until it has an answer, or gives up after Options::client_timeout. Partitions
+// don't separate a client from any server. Keys and values must be UTF-8.
 class Client {
   public:
     // Returns a handle that asks only this server. If that doesn't lead, it usually refuses.
     [[nodiscard]] Client via(Node server) const;
 
+    // Sends a command to your StateMachine, which executes it at most once.
+    Reply call(const std::string& command, Caller caller = {}) const;
     Reply get(const std::string& key, Caller caller = {}) const;
     Reply put(const std::string& key, const std::string& value, Caller caller = {}) const;
     Reply append(const std::string& key, const std::string& value, Caller caller = {}) const;
@@ -128,29 +189,60 @@ class Client {
     Reply cas(const std::string& key, const std::string& expected, const std::string& value,
               Caller caller = {}) const;
 
+    // These return at once, so that several clients can work at the same time.
+    PendingReply begin_call(const std::string& command, Caller caller = {}) const;
+    PendingReply begin_get(const std::string& key, Caller caller = {}) const;
+    PendingReply begin_put(const std::string& key, const std::string& value,
+                           Caller caller = {}) const;
+    PendingReply begin_append(const std::string& key, const std::string& value,
+                              Caller caller = {}) const;
+    PendingReply begin_remove(const std::string& key, Caller caller = {}) const;
+    PendingReply begin_cas(const std::string& key, const std::string& expected,
+                           const std::string& value, Caller caller = {}) const;
+
   private:
     friend class Cluster;
     Client(detail::Case& in_case, int number) : case_(&in_case), number_(number) {}
-    Reply call(const char* verb, const std::vector<std::string>& texts, Caller caller) const;
+    using Texts = std::vector<std::string>;
+    std::string step_for(const char* verb, const Texts& texts, Caller caller) const;
+    PendingReply begin(const char* verb, const Texts& texts, Caller caller) const;
+    Reply complete(const char* verb, const Texts& texts, Caller caller) const;
 
     detail::Case* case_;
     int number_;
     std::optional<Node> via_{};
 };
 
-// A fault of one server, which ends by itself.
+// A fault of one server or of its links to the others, which ends by itself.
 struct Outage {
-    enum class Kind { isolate, crash, kill, pause };  // unlike a crash, a kill loses no writes
-    enum class Target { leader, follower };           // any server, if there is no such one
+    enum class Kind {
+        isolate,
+        crash,
+        kill,  // unlike a crash, it loses no writes
+        pause,
+        // These three hit `percent` of the messages that the server sends.
+        drop,
+        delay,      // by `latency`
+        duplicate,  // the copy is `latency` late
+        cut_outgoing,
+        cut_incoming,
+    };
+    enum class Target { leader, follower };  // any server, if there is no such one
     Kind kind{};
     Target target{};
     Duration delay{};  // after the previous outage has begun
     Duration duration{};
+    int percent = 100;
+    Duration latency = std::chrono::milliseconds(100);
 };
 
-// Generates up to 20 outages. Each begins at most 1 s after the previous one.
+// Generates up to 20 outages from `isolate` to `pause`. Each begins at most 1 s after the previous
+// one.
 template <class Item = Outage>  // so that only its users pay for compiling it
 rc::Gen<std::vector<Item>> outages(Duration max_duration);
+// Does the same for the kinds from `drop` on, with latencies of up to 500 ms.
+template <class Item = Outage>
+rc::Gen<std::vector<Item>> network_faults(Duration max_duration);
 
 struct OutageLimits {
     int max_down = 1;  // a further outage waits until one of these has ended
@@ -185,9 +277,36 @@ class ClusterView {
     // Returns the operations of all clients, including open ones, in the order of their calls.
     std::vector<Operation> history() const;
 
+    // These two return null while the server is down. The pointer is valid until the next call that
+    // acts, or until the predicate returns.
+
+    // Returns the server's StateMachine, which may lag behind those of other servers.
+    template <class T>
+    const T* state(Node node, Caller caller = {}) const {
+        return as<T>(state_machine(node, caller));
+    }
+    // Returns the server object of the sans-I/O adapter that WHITEWATER_RAFT or WHITEWATER_ADAPTER
+    // names. T is your ww::Server, or in C, what your start() returns a pointer to.
+    template <class T>
+    const T* server_object(Node node, Caller caller = {}) const {
+        const void* const started = started_server(node, caller);
+        if constexpr (requires { T::behind(started); })
+            return as<T>(T::behind(started));
+        else
+            return static_cast<const T*>(started);
+    }
+
   private:
     friend class Cluster;
     explicit ClusterView(detail::Case& in_case) : case_(&in_case) {}
+    const StateMachine* state_machine(Node node, Caller caller) const;
+    const void* started_server(Node node, Caller caller) const;
+    // Throws for a wrong type, which would otherwise look like a server that is always down.
+    template <class T, class Base>
+    static const T* as(const Base* object) {
+        return object == nullptr ? nullptr : &dynamic_cast<const T&>(*object);
+    }
+
     detail::Case* case_;
 };
 
@@ -203,6 +322,13 @@ class Cluster : public ClusterView {
     // Clients are numbered from 1 to Options::clients. Each runs one operation at a time.
     [[nodiscard]] Client client(int number = 1);
     void start_workload(const Workload& workload = {}, Caller caller = {});
+    // Calls your StateMachine with these commands in the background, one after each `pause`. The
+    // clients take turns, and a busy one queues its call.
+    template <class = void>  // so that start_workload({}) means the function above
+    void start_workload(const std::vector<std::string>& commands,
+                        Duration pause = std::chrono::milliseconds(50), Caller caller = {}) {
+        start_calls(commands, pause, caller);
+    }
     // Starts no further operation. Open ones go on.
     void stop_workload(Caller caller = {});
 
@@ -231,7 +357,14 @@ class Cluster : public ClusterView {
     void partition(const std::vector<Node>& group, Caller caller = {});
     // Ends all network faults. It restarts no server.
     void heal(Caller caller = {});
-    // Injects the outages in their order, and waits until all have ended.
+    // Injects the outages in their order, in the background.
+    void start_outages(const std::vector<Outage>& plan, OutageLimits limits = {},
+                       Caller caller = {});
+    // Waits until all outages and all commands in the background have ended. So do recover(), and
+    // the end of the body. Before that, they begin only while the test waits in run_*, inject(), or
+    // for an operation, and not during await_leader(), await_convergence(), or step().
+    void await_background(Caller caller = {});
+    // Does the same as start_outages() and await_background().
     void inject(const std::vector<Outage>& plan, OutageLimits limits = {}, Caller caller = {});
     // Runs any other step of the scenario language, which `whitewater explain` describes:
     //
@@ -251,6 +384,9 @@ class Cluster : public ClusterView {
     // queries may follow. Without this call, all that happens after the body, unseen by predicates.
     // With the setup `liveness off`, it only ends the run.
     void recover(Caller caller = {});
+
+  private:
+    void start_calls(const std::vector<std::string>& commands, Duration pause, Caller caller);
 };
 
 struct Options {
@@ -258,6 +394,11 @@ struct Options {
     int clients = 1;
     std::string setup{};  // other setup lines of a scenario, such as "raft check-quorum off"
     std::optional<std::uint64_t> seed{};  // runs only one case, with this seed
+    // Each server runs it beside the key-value store, as in `.state_machine = make<Bank>()`. The
+    // test is skipped for an adapter that has a state machine of its own.
+    std::function<std::unique_ptr<StateMachine>()> state_machine{};
+    std::function<std::unique_ptr<ReferenceModel>()> model{};  // optional, beside a state machine
+    std::optional<Duration> client_timeout{};  // for one operation; the default is 5 s
 };
 
 // Runs `body` on a new cluster for each of RapidCheck's cases, under all built-in checks. There are

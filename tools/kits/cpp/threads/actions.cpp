@@ -108,6 +108,9 @@ ww_harness harness_for(const ww_start& start) {
     harness.warn = [](Self, const char* sentence) { FrameWriter('C') << sentence; };
     harness.halt = [](Self, const char* reason) { FrameWriter('B') << reason; };
     harness.formed = [](Self) { const FrameWriter frame('I'); };
+    harness.answer = [](Self, const ww_answer* answer) {
+        FrameWriter('W') << answer->outcome << answer->id << answer->value << answer->index;
+    };
     harness.observe = [](Self, const ww_observation* observation) {
         FrameWriter('V') << observation->sequence << observation->position << observation->data
                          << observation->subscriber << observation->from

@@ -111,8 +111,7 @@ Pace pace_for(const Raft& description, const ww_start& start) {
 // Introduces the adapter to Whitewater, boots one server, and answers frames until the pipe closes.
 // 'E' brings an event, 'V' asks to save the coverage, and 'W' asks where threads wait forever.
 [[noreturn]] void serve(const ww_raft& raft) {
-    if (raft.quorum_count != 0 || (raft.supports & WW_OWN_STATE) != 0)
-        exit_program("with threads, the kit has no own state or quorums");
+    if (raft.quorum_count != 0) exit_program("with threads, the kit has no quorums");
     if ((raft.supports & WW_SUPPORTS_SAVE_ERRORS) != 0)
         exit_program("with threads, errors of the disk need WW_SUPPORTS_FILES");
     const FrameReader hello;  // waits for Whitewater's first frame, whose contents aren't needed

@@ -52,7 +52,7 @@ class Host {
         harness_->apply(harness_, index, internal::bytes_of(command));
     }
 
-    // Promises that a proposal or a read never takes effect. `leader` might accept it.
+    // Promises that a proposal, read, or request never takes effect. `leader` might accept it.
     void refuse(RequestId request, ServerId leader = 0) {
         harness_->refuse(harness_, request, leader);
     }
@@ -68,6 +68,24 @@ class Host {
     // Replaces the applied state by that of a snapshot from another server.
     void restore(Index index, std::string_view state) {
         harness_->restore(harness_, index, internal::bytes_of(state));
+    }
+
+    // Ends a request of Server::on_request(), unless refuse() does.
+    void answer(RequestId request, const Response& response) {
+        const ww_answer view{sizeof view, response.outcome, request,
+                             internal::bytes_of(response.value), response.index};
+        harness_->answer(harness_, &view);
+    }
+
+    void observe(const Observation& seen) {
+        const ww_observation view{sizeof view,
+                                  seen.sequence.c_str(),
+                                  seen.position,
+                                  internal::bytes_of(seen.data),
+                                  seen.subscriber,
+                                  seen.from,
+                                  seen.is_progress ? 1U : 0U};
+        harness_->observe(harness_, &view);
     }
 
     // Adds a line to the trace, which doesn't change the run.

@@ -125,6 +125,30 @@ struct Message {
     Term prev_term = 0;
     Index commit_index = 0;
     SaveId after_save = 0;  // it leaves once this save is on disk
+    std::string text{};  // a note for the trace, such as your own fields; it doesn't change the run
+};
+
+// A client's request to a server with WW_OWN_STATE.
+struct Request {
+    std::uint32_t kind = 0;  // WW_GET, WW_PUT, WW_DELETE, WW_APPEND, or WW_CAS
+    std::string key{};
+    std::string value{};     // to write
+    std::string expected{};  // by WW_CAS
+};
+
+struct Response {
+    std::uint32_t outcome = WW_DONE;  // or WW_NO_MATCH, or WW_UNKNOWN
+    std::string value{};              // that a get has found
+    Index index = 0;                  // of a write's entry; 0: unknown
+};
+
+// Bytes that must be the same for all servers, such as a checksum of the state at an index.
+struct Observation {
+    std::string sequence{};  // its name, such as "state"
+    std::uint64_t position = 0;
+    std::string data{};
+    std::uint64_t subscriber = 0, from = 0;  // of a watch
+    bool is_progress = false;
 };
 
 enum class Role : std::uint32_t {
@@ -204,6 +228,11 @@ struct Raft {
 
     // For WW_SUPPORTS_SAVE_ERRORS. Its default means that an error stops the server.
     const char* save_errors_option = nullptr;
+
+    // These are for WW_OWN_STATE.
+
+    std::uint32_t requests = 0;        // the kinds that it knows, at least WW_GET | WW_PUT; 0: all
+    const char* operations = nullptr;  // names for Server::on_operation(), separated by spaces
 };
 
 }  // namespace ww

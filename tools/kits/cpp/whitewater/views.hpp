@@ -57,7 +57,7 @@ class SaveView {
     ww_save view_{};
 };
 
-// Returns the message in the form of whitewater.h. The result points into `message.data`.
+// Returns the message in the form of whitewater.h. The result points into `message`.
 inline ww_message message_of(const Message& message) {
     ww_message sent{};
     sent.struct_size = sizeof sent;
@@ -72,7 +72,24 @@ inline ww_message message_of(const Message& message) {
     sent.prev_term = message.prev_term;
     sent.commit_index = message.commit_index;
     sent.after_save = message.after_save;
+    if (!message.text.empty()) sent.text = message.text.c_str();
     return sent;
+}
+
+// Decodes the data of WW_REQUEST, which a thread may get long after `request` is gone.
+inline Request request_in(std::string_view data) {
+    const auto take_number = [&data] {
+        std::uint64_t number = 0;
+        data.remove_prefix(data.copy(reinterpret_cast<char*>(&number), sizeof number));
+        return number;
+    };
+    Request request{static_cast<std::uint32_t>(take_number())};
+    for (std::string* field : {&request.key, &request.value, &request.expected}) {
+        const std::uint64_t size = take_number();
+        *field = data.substr(0, size);
+        data.remove_prefix(size);
+    }
+    return request;
 }
 
 }  // namespace ww::internal

@@ -9,25 +9,48 @@ namespace whitewater::test {
 
 inline void simulate(const Options& options, const std::function<void(Cluster&)>& body,
                      Caller caller) {
-    detail::report(
-        detail::search_with_rapidcheck({caller}, detail::live_cases(options, body), options.seed));
+    detail::report(detail::search_with_rapidcheck(
+        {caller}, detail::live_cases(options, body, detail::current_exception), options.seed));
 }
 
+namespace detail {
+
 template <class Item>
-rc::Gen<std::vector<Item>> outages(Duration max_duration) {
-    const auto outage = rc::gen::exec([max_duration] {
+rc::Gen<std::vector<Item>> outages_among(Outage::Kind first, Outage::Kind last,
+                                         Duration max_duration) {
+    const auto outage = rc::gen::exec([=] {
+        using std::chrono::milliseconds;
         const auto up_to = [](std::int64_t most) {
             return *rc::gen::resize(rc::kNominalSize, rc::gen::inRange<std::int64_t>(0, most + 1));
         };
         const std::int64_t longest_ms = std::max<std::int64_t>(max_duration.count() / 1000, 1);
-        return Item{static_cast<Outage::Kind>(up_to(3)), static_cast<Outage::Target>(up_to(1)),
-                    std::chrono::milliseconds(up_to(1000)),
-                    std::chrono::milliseconds(1 + up_to(longest_ms - 1))};
+        const int further_kinds = static_cast<int>(last) - static_cast<int>(first);
+        Item item{static_cast<Outage::Kind>(static_cast<int>(first) + up_to(further_kinds)),
+                  static_cast<Outage::Target>(up_to(1)), milliseconds(up_to(1000)),
+                  milliseconds(1 + up_to(longest_ms - 1))};
+        if (item.kind >= Outage::Kind::drop) {
+            item.percent = 100 - static_cast<int>(up_to(90));
+            item.latency = milliseconds(1 + up_to(499));
+        }
+        return item;
     });
     return rc::gen::withSize([outage](int size) {
         const int most = std::min(size, rc::kNominalSize) / 5;
         return rc::gen::resize(most, rc::gen::container<std::vector<Item>>(outage));
     });
+}
+
+}  // namespace detail
+
+template <class Item>
+rc::Gen<std::vector<Item>> outages(Duration max_duration) {
+    return detail::outages_among<Item>(Outage::Kind::isolate, Outage::Kind::pause, max_duration);
+}
+
+template <class Item>
+rc::Gen<std::vector<Item>> network_faults(Duration max_duration) {
+    return detail::outages_among<Item>(Outage::Kind::drop, Outage::Kind::cut_incoming,
+                                       max_duration);
 }
 
 }  // namespace whitewater::test

@@ -65,7 +65,8 @@ GoogleTestCalls& googletest();
 // Makes the cases of a test. The arguments of these functions must outlive their result.
 class CaseSource;
 using Cases = std::shared_ptr<CaseSource>;
-Cases live_cases(const Options& options, const std::function<void(Cluster&)>& body);
+Cases live_cases(const Options& options, const std::function<void(Cluster&)>& body,
+                 Objection (*current_exception)());
 Cases random_cases(const testing::Property& property);
 Cases generated_cases(const std::function<std::string()>& draw, const testing::Property& property);
 

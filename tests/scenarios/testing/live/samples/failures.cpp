@@ -1,4 +1,5 @@
 // Tests that fail or skip on purpose. ../check runs them, and reads what they leave behind.
+#include <cstdlib>
 #include <stdexcept>
 #include <whitewater/test.hpp>
 // This needs the header of GoogleTest.
@@ -21,6 +22,13 @@ TEST(Fails, Assertion) {
         EXPECT_EQ(cluster.client().get("x").value, "2") << "my own words";
         cluster.run_for(1min);
         ADD_FAILURE() << "the body has gone on";
+    });
+}
+
+TEST(Fails, ByAborting) {
+    simulate({}, [](Cluster& cluster) {
+        cluster.client().put("x", "1");
+        std::abort();
     });
 }
 

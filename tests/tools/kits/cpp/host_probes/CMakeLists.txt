@@ -10,6 +10,8 @@ whitewater_add_adapter(storing THREADS storing.cpp)
 target_compile_options(whitewater_threads PRIVATE -O0)  # these runs are shorter than their build
 whitewater_add_adapter(stepwise solo.cpp escapes.cpp)
 whitewater_add_adapter(storing_stepwise storing.cpp)
+whitewater_add_adapter(serving_threaded THREADS serving.cpp)
+whitewater_add_adapter(serving serving.cpp)
 whitewater_add_adapter(unlucky unlucky.cpp)
 add_library(installed SHARED installed.cpp)
 target_link_libraries(stepwise PRIVATE installed)
