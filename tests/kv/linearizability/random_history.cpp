@@ -137,6 +137,7 @@ class Drawing {
                 holds = holds.value_or("").append(asked.argument);
                 return Response::done();
             case Kind::cas:
+            case Kind::call:
                 break;
         }
         if (!asked.expects(holds))
