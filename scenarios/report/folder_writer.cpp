@@ -152,10 +152,12 @@ void FolderWriter::add_plain_form(const FailureFolder& folder, const RecordedRun
 
 bool FolderWriter::add(const FailureFolder& folder, const Shrunk& shrunk) {
     ReportContext context = context_of(shrunk);
-    // A finished search for harm replaces this report. The note stays if the search is interrupted
-    // or killed.
+    // A finished search for harm replaces this report. The note stays if the search is skipped,
+    // interrupted, or killed.
     if (may_lead_to_harm(shrunk.finding.id) && !failure_origin_.needs_test)
-        context.harm_note = "The search for harm that this run can lead to hasn't finished.";
+        context.harm_note =
+            "The search for harm that this run can lead to hasn't finished. To run it, pass this "
+            "folder to 'whitewater shrink'.";
     if (!keep_earlier(folder, shrunk) || !save_shrunk(folder, shrunk, context, "")) return false;
     std::error_code may_be_missing;
     std::filesystem::remove(folder.file(failure_files::partly_shrunk), may_be_missing);

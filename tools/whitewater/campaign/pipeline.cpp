@@ -73,6 +73,7 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
         source_.can_repeat() ? find_causes(has_time) : find_saved_causes();
     std::vector<ListedFailure> entries = listed_causes(causes, summary_);
     if (amend) amend(causes, entries);
+    search_harm(entries, has_time);
     summary_.list_causes(std::move(entries));
     Digest digest = summary_.digest();
     if (!classifier_.listed_bugs().is_empty()) return digest;  // the project's list names them
@@ -84,6 +85,22 @@ Digest Pipeline::summarize(const std::function<bool()>& has_time, const Amendmen
     if (!notes.empty() && !options_.simulation.base)
         digest.reminders.emplace_back("to accept known bugs, read 'whitewater explain known-bugs'");
     return digest;
+}
+
+// Searches for the harm of each failure that fails the campaign. One that resembles a known bug of
+// the library needs no such proof. Many failures must not add up to a long wait, so no search
+// begins after a while.
+void Pipeline::search_harm(std::vector<ListedFailure>& entries,
+                           const std::function<bool()>& has_time) {
+    constexpr Duration latest_start = seconds(30);
+    const Stopwatch watch;
+    for (ListedFailure& entry : entries) {
+        if (!has_time() || watch.elapsed() > latest_start) return;
+        if (!entry.fails() || entry.folder.empty() ||
+            !similar_upstream_bugs(summary_.plan().raft_name, entry).empty())
+            continue;
+        if (store_.search_harm(entry.folder)) entry.harm = FailureFolder(entry.folder).harm_note();
+    }
 }
 
 // A failure that is new against a base gets no name, which would suggest that the change is

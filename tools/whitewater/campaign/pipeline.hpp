@@ -45,8 +45,9 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     // has_failed_fast(), it leaves the open failures unattributed.
     void finish_comparison();
 
-    // Groups the failures by cause, shrinks an example of each while `has_time` returns true, and
-    // returns the summary. `amend` may change the list, which has an entry for each cause in order.
+    // Groups the failures by cause, and returns the summary. While `has_time` returns true, it
+    // shrinks an example of each, and then searches for their harm. `amend` may change the list,
+    // which has an entry for each cause in order.
     using Amendment =
         std::function<void(const std::vector<FoundCause>&, std::vector<ListedFailure>&)>;
     Digest summarize(const std::function<bool()>& has_time, const Amendment& amend = {});
@@ -68,6 +69,7 @@ class Pipeline final : scenarios::FailureClassifier::Receiver {
     void save_progress() override;
     std::vector<FoundCause> find_causes(const std::function<bool()>& has_time);
     std::vector<FoundCause> find_saved_causes();
+    void search_harm(std::vector<ListedFailure>& entries, const std::function<bool()>& has_time);
     scenarios::RunList possibly_known_failures() const;
 
     const RunSource& source_;

@@ -105,6 +105,7 @@ void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
         pipeline_.store().shrink_most_severe();
         pipeline_.write_page();
     }
+    if (!is_complete()) pipeline_.store().print_shrunk();
 }
 
 // Rewrites the campaign's page from time to time, and shows the progress: as a live line on a

@@ -84,7 +84,7 @@ class Shrink {
                               folder.text_of(failure_files::shrunk) == writer_.text_of(shrunk);
         if (!is_saved && !writer_.add_shrunk(folder, shrunk)) return;
         if (scenarios::may_lead_to_harm(found.id) &&
-            !writer_.search_harm_and_add(folder, failing, shrunk))
+            !writer_.search_harm_and_add(folder, failing, shrunk, HarmEffort::thorough))
             return;
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);
         print_err("wrote {}\n", folder.file(failure_files::report));

@@ -182,6 +182,8 @@ std::string abbreviated_list(const std::vector<std::string>& items, std::size_t 
 
 // Returns the text for a terminal with this many columns. With 0, nothing is wrapped.
 std::string to_text(const Digest& digest, Length length, std::size_t columns = 0);
+// Returns the paragraph that the brief form of that text has for one failure.
+std::string paragraph_of(const ListedFailure& failure, std::size_t columns);
 // Returns GitHub's Markdown, in fewer than the 65,536 bytes that a comment may have.
 std::string to_markdown(const Digest& digest);
 std::string to_junit(const Digest& digest);

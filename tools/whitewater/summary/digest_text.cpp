@@ -71,6 +71,11 @@ class DigestText {
         return text_ + printable_lines(digest.next) + gap + printable(verdict_line(digest)) + "\n";
     }
 
+    std::string text_of(const ListedFailure& failure) {
+        add_paragraph(failure);
+        return text_;
+    }
+
   private:
     bool is_brief() const { return length_ == Length::brief; }
 
@@ -202,6 +207,10 @@ class DigestText {
 
 std::string to_text(const Digest& digest, Length length, std::size_t columns) {
     return DigestText(length, columns).text_of(digest);
+}
+
+std::string paragraph_of(const ListedFailure& failure, std::size_t columns) {
+    return DigestText(Length::brief, columns).text_of(failure);
 }
 
 }  // namespace whitewater::tools

@@ -102,6 +102,22 @@ TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
         EXPECT_EQ(contents(each + "/earlier-1.scenario"), "# ");
 }
 
+TEST(Explore, ReportsAFailureAtOnceAndSearchesForItsHarmLast) {
+    const CommandResult result = explore({"--swarm", "--set", "mutation=vote_before_persist",
+                                          "--seeds", "1..40", "--out", new_folder()});
+    const std::string& log = result.err;
+    EXPECT_LT(log.find("The shrunk scenario:"), log.rfind(" fails: ")) << log;
+    EXPECT_LT(log.rfind(" fails: "), log.find("for harm")) << log;
+    EXPECT_NE(log.find("for harm"), std::string::npos) << log;
+}
+
+TEST(Explore, ReportsAFailureOnlyOnceIfTheSummaryFollowsAtOnce) {
+    const CommandResult result =
+        explore({"--swarm", "--set", "mutation=no_dedup", "--fail-fast", "--out", new_folder()});
+    EXPECT_NE(result.out.find("The shrunk scenario:"), std::string::npos) << result.out;
+    EXPECT_EQ(result.err.find("The shrunk scenario:"), std::string::npos) << result.err;
+}
+
 TEST(Explore, DoesNotDependOnTheNumberOfJobs) {
     const auto results = [](const char* jobs) {
         const std::string out = new_folder();

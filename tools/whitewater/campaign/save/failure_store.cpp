@@ -2,6 +2,7 @@
 #include "tools/whitewater/campaign/save/failure_store.hpp"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -9,9 +10,11 @@
 #include "scenarios/shrink/shrunk_text.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/save/worker_folder_writer.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
+#include "tools/whitewater/support/output/style.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -74,16 +77,10 @@ bool FailureStore::shrinks(const FailedRun& failed) const {
     return options_.shrinks && can_shrink(failed.finding.verdict) && !failed.is_later();
 }
 
-bool FailureStore::searches_harm(const FailedRun& failed) const {
-    return options_.has_causes && scenarios::may_lead_to_harm(failed.finding.id);
-}
-
-// Returns true if, before --resume, an earlier process has written the last file of this failure's
-// folder. It may have been killed while it saved or shrank the failure.
+// Returns true if, before --resume, an earlier process has saved and shrunk this failure. It may
+// have been killed meanwhile.
 bool FailureStore::is_finished(const FailedRun& failed) const {
-    const char* last = failure_files::report;
-    if (shrinks(failed))
-        last = searches_harm(failed) ? failure_files::harm_note : failure_files::shrunk;
+    const char* last = shrinks(failed) ? failure_files::shrunk : failure_files::report;
     return options_.is_resumed && FailureFolder(failed.folder).has(last);
 }
 
@@ -147,6 +144,7 @@ void FailureStore::save(const FailedRun& failed, const RunResult* found) {
 void FailureStore::add_report(const std::string& folder) {
     const auto saved = examples_.find(folder);
     if (saved == examples_.end() || !saved->second.unreported) return;
+    print_shrunk();
     Example& example = saved->second;
     const RunResult result = *std::exchange(example.unreported, std::nullopt);
     const SimulationOptions options = outlasting_interrupts(example.options);
@@ -185,6 +183,7 @@ void FailureStore::remove_unlisted(const Digest& digest) {
 void FailureStore::shrink_most_severe() {
     const FailedRun failed = unshrunk_.extract(unshrunk_.begin()).mapped();
     const std::string& id = failed.finding.id;
+    print_shrunk();
     line_.clear();
     const bool was_just_announced = std::exchange(last_announced_id_, id) == id;
     if (!was_just_announced && example_of(failed).options.verbose && options_.has_causes)
@@ -192,9 +191,8 @@ void FailureStore::shrink_most_severe() {
     shrink(failed);
 }
 
-// Shrinks a saved failure, and adds the result to its folder. If the failure only breaks a rule, it
-// also searches for harm that this leads to. Each folder is tried only once. The original run gets
-// its report first, because shrinking may fail or be interrupted.
+// Shrinks a saved failure, and adds the result to its folder. Each folder is tried only once. The
+// original run gets its report first, because shrinking may fail or be interrupted.
 void FailureStore::shrink(const FailedRun& failed) {
     const FailureFolder folder(failed.folder);
     if (!folder.is_complete() || !shrunk_folders_.insert(failed.folder).second) return;
@@ -209,14 +207,46 @@ void FailureStore::shrink(const FailedRun& failed) {
     });
     line_.clear();
     if (!shrunk || !writer.add_shrunk(folder, *shrunk)) return;
-    // Leave out the scenario's first comment, because the summary states the finding anyway.
-    if (options.verbose && options_.has_causes)
-        print_err_lines("\n" + without_first_comment(to_text(*shrunk)) + "\n");
+    example_of(failed).shrunk = shrunk;
+    if (options_.has_causes) unprinted_ = failed;  // `run` has printed the failure already
     if (shrunk->cutoff != scenarios::Cutoff::none)
         print_err("{}: {}\n", failed.finding.id, cutoff_note(*shrunk));
-    if (searches_harm(failed)) writer.search_harm_and_add(folder, scenario, *shrunk);
     note_recording_error(writer);
     line_.clear();
+}
+
+void FailureStore::print_shrunk() {
+    if (!unprinted_) return;
+    const FailedRun failed = *std::exchange(unprinted_, std::nullopt);
+    ListedFailure entry = campaign_.summary.entry_for(failed, {&failed});
+    entry.runs = 0;  // further runs may have it
+    entry.folder = failed.folder;
+    entry.resembles = similar_upstream_bugs(campaign_.summary.plan().raft_name, entry);
+    line_.clear();
+    print_err_wrapped("\n" + paragraph_of(entry, terminal_width(STDERR_FILENO)));
+    last_announced_id_.clear();
+}
+
+bool FailureStore::search_harm(const std::string& path) {
+    const auto saved = examples_.find(path);
+    if (saved == examples_.end()) return false;
+    const Example& example = saved->second;
+    const FailureFolder folder(path);
+    if (!shrinks(example.failure) || !scenarios::may_lead_to_harm(example.failure.finding.id) ||
+        !folder.has(failure_files::shrunk))
+        return false;
+    if (options_.is_resumed && !example.shrunk && folder.has(failure_files::harm_note))
+        return false;
+    print_shrunk();
+    // After --resume, only an earlier process may have had the result of shrinking.
+    if (!example.shrunk) shrink(example.failure);
+    if (!example.shrunk) return false;
+    print_shrunk();
+    WorkerFolderWriter writer(example.options, line_);
+    writer.search_harm_and_add(folder, example.scenario, *example.shrunk, HarmEffort::brief);
+    note_recording_error(writer);
+    if (campaign_.page) campaign_.page->forget(path);
+    return true;
 }
 
 // One crash of the recording usually hits every report, so the summary lists only the first.
@@ -235,6 +265,7 @@ FailureFolder FailureStore::save_example(FailedRun failed, const std::function<b
     save(failed, nullptr);
     const bool is_due = shrinks(failed) && !is_finished(failed);
     if (is_due && !shrunk_folders_.contains(failed.folder) && has_time()) {
+        print_shrunk();
         print_err("shrinking {}\n", failed.folder);
         shrink(failed);
     }

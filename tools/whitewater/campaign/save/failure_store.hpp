@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/shrink/shrinker.hpp"
 #include "scenarios/triage/failure_classifier.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/runs/runs.hpp"
@@ -100,6 +101,12 @@ class FailureStore {
     void shrink_most_severe();
     // Returns the folder of a cause's example. It saves and shrinks that if `has_time` allows.
     FailureFolder save_example(scenarios::FailedRun failed, const std::function<bool()>& has_time);
+    // Prints the summary of the failure that was shrunk last, unless that has been done. Call it
+    // before any slow work. If there is none, the final summary follows, and says the same.
+    void print_shrunk();
+    // Searches briefly for harm that the failure in this folder leads to, if it only breaks a rule,
+    // and has been shrunk but not searched yet. Returns true if it has searched.
+    bool search_harm(const std::string& path);
 
     // A suspect is a failure of which it is still open whether
     // the base has it. It doesn't count for the verdict, and gets no report.
@@ -115,13 +122,13 @@ class FailureStore {
         scenarios::FailedRun failure;
         // The result, until its report is written.
         std::optional<scenarios::RunResult> unreported{};
+        std::optional<scenarios::Shrunk> shrunk{};  // if this process has shrunk it
     };
 
     std::string folder_of_example(const scenarios::FailedRun& failed);
     bool has_scenario_of(const FailureFolder& folder, const scenarios::FailedRun& failed) const;
     Example& example_of(const scenarios::FailedRun& failed);
     bool shrinks(const scenarios::FailedRun& failed) const;
-    bool searches_harm(const scenarios::FailedRun& failed) const;
     bool is_finished(const scenarios::FailedRun& failed) const;
     void save(const scenarios::FailedRun& failed, const scenarios::RunResult* found);
     void shrink(const scenarios::FailedRun& failed);
@@ -137,8 +144,9 @@ class FailureStore {
     std::vector<scenarios::FailedRun> unsaved_;
     std::set<std::string> queued_ids_;
     std::multimap<Urgency, scenarios::FailedRun> unshrunk_;
-    std::set<std::string> shrunk_folders_;  // including those whose shrinking has failed
-    std::string last_announced_id_;         // the ID that was printed last
+    std::set<std::string> shrunk_folders_;           // including those whose shrinking has failed
+    std::string last_announced_id_;                  // the ID that was printed last
+    std::optional<scenarios::FailedRun> unprinted_;  // for print_shrunk()
     bool has_recording_error_ = false;
 };
 

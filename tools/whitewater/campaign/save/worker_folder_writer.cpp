@@ -39,6 +39,11 @@ WorkLimits limits_for(const SimulationOptions& options,
     return limits;
 }
 
+// A brief search for harm gets a tenth of the runs and events. It and the shrinking of its result
+// each get this time.
+constexpr std::uint64_t brief_harm_divisor = 10;
+constexpr std::chrono::seconds time_of_a_brief_stage{15};
+
 // Returns a function that shows `stage` with the time that it has used. A log has no live line, so
 // it gets a new one from time to time. `stage` and `progress` must outlive the function.
 std::function<void()> stage_reporter(const std::string& stage, ProgressLine& progress,
@@ -112,7 +117,7 @@ bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& s
 // and shrinks that. The rule is marked as known, so that runs go on past it. Returns true if the
 // answer was added to the folder, even if it is that no harm was found.
 bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const Scenario& found,
-                                             const Shrunk& shrunk) {
+                                             const Shrunk& shrunk, HarmEffort effort) {
     // The search starts from both scenarios: the shrunk one, and the longer one that was `found`.
     scenarios::HarmSearchInput question{known_entry_for(shrunk.finding), {shrunk.scenario, found}};
     if (options_.guest)
@@ -120,17 +125,26 @@ bool WorkerFolderWriter::search_harm_and_add(const FailureFolder& folder, const 
     SimulationOptions with_rule_known = options_;
     with_rule_known.known.insert(question.word);
     progress_.clear();
-    print_err(
-        "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
-        "  Ctrl-C stops here; 'test' and 'explore' skip both steps with --no-shrink\n",
-        std::chrono::duration_cast<std::chrono::minutes>(time_of_a_stage).count());
+    const bool is_brief = effort == HarmEffort::brief;
+    const std::chrono::seconds time = is_brief ? time_of_a_brief_stage : time_of_a_stage;
+    WorkLimits limits = limits_for(options_, time);
+    if (is_brief) {
+        question.most_runs /= brief_harm_divisor;
+        limits.events /= brief_harm_divisor;
+        print_err("searching briefly for harm that {} leads to\n", shrunk.finding.id);
+    } else {
+        print_err(
+            "saved the shrunk run; searching for harm that it leads to, for up to {} minutes\n"
+            "  Ctrl-C stops here\n",
+            std::chrono::duration_cast<std::chrono::minutes>(time).count());
+    }
     std::string stage = "searching for harm";
-    PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_), limits_for(options_));
+    PoolExecutor searcher(with_rule_known, stage_reporter(stage, progress_, time), limits);
     scenarios::HarmSearchResult answer = search_harm(question, searcher);
     if (answer.harm) {
         stage = "found harm; shrinking " + answer.harm->finding.id;
-        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, progress_),
-                              limits_for(options_));
+        PoolExecutor shrinker(with_rule_known, stage_reporter(stage, progress_, time),
+                              limits_for(options_, time));
         answer.harm = shrink_harm(*answer.harm, question.word, shrinker);
     }
     progress_.clear();

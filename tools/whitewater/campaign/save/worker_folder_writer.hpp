@@ -13,6 +13,9 @@ namespace whitewater::tools {
 
 inline constexpr std::chrono::seconds time_of_a_stage = std::chrono::minutes(3);
 
+// How long to search for harm. A campaign's summary waits for it, so only `shrink` is thorough.
+enum class HarmEffort : std::uint8_t { brief, thorough };
+
 class WorkerFolderWriter final : public scenarios::FolderWriter {
   public:
     // Both arguments must outlive this object.
@@ -31,7 +34,7 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // adds the shrunk run and that answer to the folder. `found` is the scenario before it was
     // shrunk. After Ctrl-C, it changes nothing, and returns false.
     bool search_harm_and_add(const FailureFolder& folder, const scenarios::Scenario& found,
-                             const scenarios::Shrunk& shrunk);
+                             const scenarios::Shrunk& shrunk, HarmEffort effort);
 
     bool write(const std::string& file, std::string_view content) override;
 

@@ -213,7 +213,10 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
     digest.details += rate_lines(pipeline.classifier().listed_bugs());
     if (!runs.has_stopped_early()) {
         compare_advice(plan, runs.advice(), digest);
-        if (plan.counts_statements) add_unreached_changes(plan, runs, folder, digest);
+        if (plan.counts_statements) {
+            pipeline.store().print_shrunk();  // counting needs another build
+            add_unreached_changes(plan, runs, folder, digest);
+        }
     }
     // Ctrl-C may have come after the last run, such as during the build for coverage.
     if (plan.options.is_interrupted() && digest.verdict == scenarios::Verdict::passed) {
