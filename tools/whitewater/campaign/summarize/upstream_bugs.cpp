@@ -27,6 +27,16 @@ bool may_be_upstream_bug(const ListedFailure& failure) {
     return !scenarios::FailureFolder(failure.folder).has(scenarios::failure_files::difference);
 }
 
+// Returns the bugs that @upstream lists for a Raft; none if it has no folder for it. A search asks
+// for each failure whenever it rewrites its page, so each list is read only once.
+const std::vector<scenarios::KnownBug>& upstream_bugs_of(const std::string& raft) {
+    static std::map<std::string, std::vector<scenarios::KnownBug>> lists;
+    const auto [list, is_new] = lists.try_emplace(raft);
+    if (is_new)
+        if (const auto bugs = known_bugs_in(upstream_of(raft))) list->second = bugs.value();
+    return list->second;
+}
+
 }  // namespace
 
 Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenarios) {
@@ -80,14 +90,14 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
                                               const ListedFailure& failure) {
     constexpr std::size_t most_bugs = 2;
     if (raft.empty() || !may_be_upstream_bug(failure)) return {};
-    const auto known = known_bugs_in(upstream_of(raft));
-    if (!known) return {};  // @upstream has no folder for this library
+    const std::vector<scenarios::KnownBug>& known = upstream_bugs_of(raft);
+    if (known.empty()) return {};
     // The original run has most ingredients by chance, so only a shrunk one counts.
     const auto ingredients = shrunk_ingredients(FailureFolder(failure.folder), std::nullopt)
                                  .value_or(scenarios::Ingredients());
     std::map<std::string, std::string> closest;  // links by title: a bug may have two scenarios
     std::ptrdiff_t most_in_common = 0;
-    for (const scenarios::KnownBug& bug : known.value()) {
+    for (const scenarios::KnownBug& bug : known) {
         const auto is_listed = [&bug](const std::string& id) { return lists_id(bug.cause, id); };
         if (!is_listed(failure.finding.id) || !agrees_with_needs(ingredients, bug.cause)) continue;
         const auto in_common =
@@ -155,9 +165,7 @@ std::string rate_lines(const scenarios::BugList& list) {
 std::vector<std::string> notes_on_upstream_bugs(const std::string& raft,
                                                 const scenarios::RunList& failures) {
     if (raft.empty() || failures.empty()) return {};
-    const auto bugs = known_bugs_in(upstream_of(raft));
-    if (!bugs) return {};  // @upstream has no folder for this library
-    scenarios::BugList list(bugs.value());
+    scenarios::BugList list(upstream_bugs_of(raft));
     for (const scenarios::FailedRun* failed : failures) list.note(*failed);
     std::vector<std::string> notes;
     for (const auto& [title, sighting] : list.sightings())
