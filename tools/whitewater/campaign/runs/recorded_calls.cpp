@@ -1,10 +1,13 @@
 // Records a failed run with its calls. They pass through a file in memory, which outlives the
 // worker.
 #include <fmt/format.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <span>
 
 #include "scenarios/adapters/captured_output.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
@@ -24,16 +27,52 @@ using scenarios::RunResult;
 
 namespace {
 
-void append_call_part(int file, const CallPart& part) {
-    const Bytes bytes = serialized(part);
-    const ssize_t written = ::write(file, bytes.data(), bytes.size());
-    CHECK(written == static_cast<ssize_t>(bytes.size()), "there is no memory for the calls");
-}
+// Appends parts to a file in memory, which begins with the number of their bytes. A part is there
+// as soon as it is added, because the next call may kill the process. It goes through a mapping,
+// since a write() for each would take longer than the run.
+class CallPartWriter {
+  public:
+    // Empties the file. The pool repeats a run that seemed to hang in a sleep, and the calls of the
+    // first try must not stay.
+    explicit CallPartWriter(int file) : file_(file) {
+        CHECK(::ftruncate(file_, 0) == 0, "cannot forget the calls of an earlier run");
+    }
+    CallPartWriter(const CallPartWriter&) = delete;
+
+    void add(const CallPart& part) {
+        const Bytes bytes = serialized(part);
+        const std::size_t end = sizeof size_ + size_ + bytes.size();
+        if (end > room_.size()) grow_to(std::max(2 * end, first_room));
+        std::copy(bytes.begin(), bytes.end(), room_.data() + end - bytes.size());
+        store_le(size_ += bytes.size(), room_.data());
+    }
+
+  private:
+    static constexpr std::size_t first_room = 64 << 10;
+
+    // The last mapping ends with the worker.
+    void grow_to(std::size_t size) {
+        if (!room_.empty()) ::munmap(room_.data(), room_.size());
+        void* memory = MAP_FAILED;
+        if (::ftruncate(file_, static_cast<off_t>(size)) == 0)
+            memory = ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_SHARED, file_, 0);
+        CHECK(memory != MAP_FAILED, "there is no memory for the calls");
+        room_ = {static_cast<std::uint8_t*>(memory), size};
+    }
+
+    int file_;
+    std::span<std::uint8_t> room_;
+    std::uint64_t size_ = 0;
+};
 
 std::vector<CallPart> call_parts_in(const programs::CapturedOutput& file) {
-    const std::string bytes = file.text(INT64_MAX / 2);
+    std::uint64_t size = 0;
+    std::array<std::uint8_t, sizeof size> header{};
+    if (::pread(file.file(), header.data(), header.size(), 0) > 0) size = load_le64(header.data());
+    Bytes bytes(size);
     std::vector<CallPart> parts;
-    for (Reader reader(as_bytes(bytes)); reader.ok() && !reader.at_end();) {
+    if (::pread(file.file(), bytes.data(), size, sizeof size) <= 0) return parts;
+    for (Reader reader(bytes); reader.ok() && !reader.at_end();) {
         auto part = read_value<CallPart>(reader);
         if (reader.ok()) parts.push_back(std::move(part));
     }
@@ -76,15 +115,11 @@ std::optional<Bytes> record_with_calls(scenarios::RecordedRun& run,
                                        const scenarios::RunOptions& options) {
     const programs::CapturedOutput calls;
     const std::vector<scenarios::Scenario> only_scenario{run.scenario};
-    const programs::WorkerTask tapped = task_of(
-        only_scenario,
-        {.options = options, .is_recorded = true, .on_call = [&calls](const CallPart& part) {
-             append_call_part(calls.file(), part);
-         }});
-    // The pool repeats a run that seemed to hang in a sleep, so drop the calls of the first try.
     const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
-        CHECK(::ftruncate(calls.file(), 0) == 0, "cannot forget the calls of an earlier run");
-        return tapped(assignment);
+        CallPartWriter writer(calls.file());
+        const auto on_call = [&writer](const CallPart& part) { writer.add(part); };
+        return task_of(only_scenario,
+                       {.options = options, .is_recorded = true, .on_call = on_call})(assignment);
     };
     const programs::Assignment assignment{0, run.scenario.setup.seed, is_grace_over};
     programs::Outcome outcome = programs::outcome_alone(task, assignment);
