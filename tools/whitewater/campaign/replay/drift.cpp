@@ -6,7 +6,7 @@
 // adds or moves events. They are compared by meaning here, too.
 #include <fmt/format.h>
 
-#include <map>
+#include <unordered_map>
 
 #include "kv/store/trace_schema.hpp"
 #include "raft/interface/consensus.hpp"
@@ -48,18 +48,20 @@ std::string delivery_text(const Record& event) {
 }
 
 // Calls `visit` for each random decision of the simulator, with its event, the counter in
-// MatchedDecisions that it belongs to, and a key that identifies it across runs.
+// MatchedDecisions that it belongs to, and a function for the key that identifies it across runs.
 template <class Visit>
 void for_each_decision(const sim::Trace& trace, Visit visit) {
     const std::set<sim::Seq> elect_faults = scenarios::faults_of_elect(trace);
     for (const Record& event : trace.records) {
         if (event.kind == Kind::fault_on && !elect_faults.contains(event.seq))
-            visit(event, &MatchedDecisions::faults, sim::fault_as_step(trace, event.seq));
+            visit(event, &MatchedDecisions::faults,
+                  [&] { return sim::fault_as_step(trace, event.seq); });
         else if (has_kind(event, kv::TraceKind::invoke))
-            visit(event, &MatchedDecisions::operations,
-                  fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq)));
+            visit(event, &MatchedDecisions::operations, [&] {
+                return fmt::format("{} {}", name_of(event.node), trace.text_of(event.seq));
+            });
         else if (event.kind == Kind::deliver || event.kind == Kind::drop)
-            visit(event, &MatchedDecisions::messages, delivery_text(event));
+            visit(event, &MatchedDecisions::messages, [&] { return delivery_text(event); });
     }
 }
 
@@ -73,22 +75,23 @@ std::string fraction(const MatchCount& count) {
 // names the first that doesn't. Each decision of `repeated` matches only once.
 std::string matched_decisions_text(const sim::Trace& recorded, sim::Seq last,
                                    const sim::Trace& repeated) {
-    std::map<std::string, std::int64_t> unmatched;
-    for_each_decision(repeated,
-                      [&](const Record&, auto, const std::string& key) { ++unmatched[key]; });
+    const bool is_same_run = &repeated == &recorded;
+    std::unordered_map<std::string, std::int64_t> unmatched;
+    if (!is_same_run)
+        for_each_decision(repeated, [&](const Record&, auto, auto key) { ++unmatched[key()]; });
     MatchedDecisions matches;
     std::string first_missing;
-    for_each_decision(recorded, [&](const Record& event, auto counter, const std::string& key) {
+    for_each_decision(recorded, [&](const Record& event, auto counter, auto key) {
         if (event.seq > last) return;
-        const bool is_matched = unmatched[key]-- > 0;
+        const bool is_matched = is_same_run || unmatched[key()]-- > 0;
         // `counter` points to the member for this sort of decision, such as `faults`.
         for (MatchCount* count : {&matches.all, &(matches.*counter)}) {
             ++count->recorded;
             if (is_matched) ++count->matched;
         }
         if (!is_matched && first_missing.empty())
-            first_missing = fmt::format("  the first that is missing: {}, at {}\n", printable(key),
-                                        to_text(event.time));
+            first_missing = fmt::format("  the first that is missing: {}, at {}\n",
+                                        printable(key()), to_text(event.time));
     });
     return fmt::format("decisions: {} matched ({} faults, {} operations, {} messages)\n{}",
                        fraction(matches.all), fraction(matches.faults),

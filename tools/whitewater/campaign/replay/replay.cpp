@@ -60,8 +60,9 @@ class Replay {
         if (!is_interrupted()) {
             // `shown` may be a similar run with another seed. The saved trace belongs to the
             // original scenario, so the drift is measured with that one.
-            const auto errors = is_shrunk ? print_drift(shrunk_, shown)
-                                          : print_drift(failure_, options_.scenarios.front());
+            const auto errors = is_shrunk
+                                    ? print_drift(shrunk_, shown, result)
+                                    : print_drift(failure_, options_.scenarios.front(), result);
             if (!errors.empty()) return report_errors(errors);
             print_wrapped(remark_);
         }
@@ -211,14 +212,22 @@ class Replay {
         return !saved.known.empty();
     }
 
-    // Prints how many decisions of the saved trace, up to its failure, today's run still has.
-    std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario) {
+    // Prints how many decisions of the saved trace, up to its failure, today's run still has. If
+    // `result` has the trace's fingerprint, nothing has changed, and the run needn't be recorded.
+    std::vector<Diagnostic> print_drift(const FailureFile& saved, const Scenario& scenario,
+                                        const RunResult& result) {
         if (saved.trace_file.empty()) return {};
         const Result<sim::Trace> recorded = load_trace(saved.trace_file);
         if (!recorded) return recorded.errors();
         const sim::Seq event = saved.saved.finding.event;
-        const sim::Seq last = event == 0 ? recorded.value().records.size() : event;
-        print_wrapped(matched_decisions_text(recorded.value(), last, executor_.record(scenario)));
+        const sim::Trace& trace = recorded.value();
+        const sim::Seq last = event == 0 ? trace.records.size() : event;
+        // A run that has killed its worker has no fingerprint.
+        const bool is_unchanged =
+            result.fingerprint != 0 && result.fingerprint == trace.fingerprint;
+        print_wrapped(is_unchanged
+                          ? matched_decisions_text(trace, last, trace)
+                          : matched_decisions_text(trace, last, executor_.record(scenario)));
         return {};
     }
 
