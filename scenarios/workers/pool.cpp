@@ -11,10 +11,15 @@ namespace whitewater::programs {
 
 namespace {
 
-// A new process costs about a millisecond. Larger batches would hardly be faster, and smaller ones
-// keep all workers busy until the end.
-constexpr std::uint64_t largest_batch = 16;
-constexpr std::uint64_t fewest_batches = 32;
+// A range of seeds is cut into `fewest` batches, or more if they would exceed `largest`.
+struct BatchSizes {
+    std::uint64_t largest;
+    std::uint64_t fewest;
+};
+// Small batches keep all workers busy until the end.
+constexpr BatchSizes for_lasting_workers{.largest = 16, .fewest = 32};
+// A new process costs a few milliseconds, most of them for the pages that its first runs touch.
+constexpr BatchSizes for_new_workers{.largest = 64, .fewest = 12};
 
 // If one seed takes long, the workers run this many batches ahead, per worker.
 constexpr std::size_t batches_ahead = 16;
@@ -42,7 +47,11 @@ Outcome outcome_alone(const WorkerTask& task, const Assignment& assignment) {
 }
 
 Pool::Pool(std::vector<SeedRange> work, WorkerTask task, PoolOptions options)
-    : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {}
+    : work_(work.begin(), work.end()), task_(std::move(task)), options_(std::move(options)) {
+    if (!options_.reuses_workers) return;
+    reused_.set_task(std::move(task_));
+    persistent_ = &reused_;
+}
 
 Pool::Pool(std::vector<SeedRange> work, PersistentWorkers& workers, PoolOptions options)
     : work_(work.begin(), work.end()), persistent_(&workers), options_(std::move(options)) {}
@@ -106,9 +115,10 @@ void Pool::start_batches() {
 SeedRange Pool::take_batch() {
     SeedRange& range = work_.front();
     if (batch_size_ == 0) batch_size_ = options_.batch;
+    const BatchSizes sizes = persistent_ != nullptr ? for_lasting_workers : for_new_workers;
     if (batch_size_ == 0)
-        batch_size_ = std::clamp<std::uint64_t>((range.last - range.first) / fewest_batches, 1,
-                                                largest_batch);
+        batch_size_ =
+            std::clamp<std::uint64_t>((range.last - range.first) / sizes.fewest, 1, sizes.largest);
     SeedRange batch = range;
     if (range.last - range.first < batch_size_) {
         work_.pop_front();

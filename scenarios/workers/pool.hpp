@@ -9,8 +9,8 @@
 // continues with the next seed. So every seed has exactly one outcome. A worker that slept may
 // have waited for a busy machine, so its seed gets a second one.
 //
-// Persistent workers run one batch after another instead. Then only a task without such state is
-// sure to give the same answers.
+// Persistent and reused workers run one batch after another instead. Then only a task without such
+// state is sure to give the same answers.
 #pragma once
 
 #include <deque>
@@ -84,6 +84,8 @@ struct PoolOptions {
     unsigned jobs = 1;        // the number of workers at a time, at least 1
     std::uint64_t batch = 0;  // the number of seeds per process; 0: the pool chooses
     HangLimits limits = {};
+    // Lets each worker run one batch after another. REQUIRES: the task keeps no state.
+    bool reuses_workers = false;
 
     // These callbacks may be empty. next() calls them while it waits, a few times per second.
     std::function<bool()> is_interrupted = {};         // if true, all workers are asked to stop
@@ -151,6 +153,7 @@ class Pool {
 
     std::deque<SeedRange> work_;  // not started yet
     WorkerTask task_;
+    PersistentWorkers reused_;                 // for PoolOptions::reuses_workers
     PersistentWorkers* persistent_ = nullptr;  // takes the place of task_
     std::chrono::steady_clock::time_point created_ = std::chrono::steady_clock::now();
     PoolOptions options_;

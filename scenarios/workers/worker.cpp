@@ -31,6 +31,7 @@ namespace {
 // size of its output.
 constexpr std::size_t number_bytes = sizeof(std::uint64_t);
 constexpr std::size_t answer_header_bytes = 3 * number_bytes;
+constexpr std::size_t largest_copied_answer = 64 << 10;
 
 [[noreturn]] void fail(const char* what) {
     throw std::system_error(errno, std::generic_category(), what);
@@ -168,12 +169,15 @@ void Worker::run_order(ByteView order, const WorkerTask& task) {
         const Bytes answer = answer_or_abort(task, assignment);
         std::fflush(nullptr);  // so that what the Raft has printed counts for this seed
         const std::string output = output_.take(output_to_keep(shared_->activity));
-        std::array<std::uint8_t, answer_header_bytes> header{};
-        store_le<std::uint64_t>(order_number, header.data());
-        store_le<std::uint64_t>(answer.size(), header.data() + number_bytes);
-        store_le<std::uint64_t>(output.size(), header.data() + 2 * number_bytes);
-        write_all(socket_, header);
-        write_all(socket_, answer);
+        Bytes message;
+        Writer writer(message);
+        writer.u64(order_number);
+        writer.u64(answer.size());
+        writer.u64(output.size());
+        // Each write wakes the main process, so a usual answer takes only one.
+        if (answer.size() <= largest_copied_answer) writer.raw(answer);
+        write_all(socket_, message);
+        if (answer.size() > largest_copied_answer) write_all(socket_, answer);
         write_all(socket_, as_bytes(output));
         // Exit if the adapter's program has ended. If it ran in our memory, only that frees its
         // heap.

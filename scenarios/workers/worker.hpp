@@ -5,7 +5,7 @@
 // seed. So all runs happen in workers, and the main process only watches. This comment describes
 // the whole scheme: Pool (pool.hpp) deals out the seeds, and run_campaign() takes the results.
 //
-// Order. The pool cuts the seeds into batches of at most 16 consecutive ones, and starts a worker
+// Order. The pool cuts the seeds into batches of at most 64 consecutive ones, and starts a worker
 // for each batch, `--jobs` at a time. A worker answers after each seed. The pool returns outcomes
 // only from its oldest batch, and later batches keep theirs until it is their turn. So the results
 // come in the order of the seeds, for any number of jobs. The pool holds at most 16 batches per
@@ -41,9 +41,9 @@
 //   4. With seed 9, n1 waits for a lock. After 3 s, D is killed, and worker E starts on 9-16.
 //   5. Seed 9 sleeps again, so it fails as a hang. Worker F runs 10-16, and then 17 is returned.
 //
-// If the adapter is a separate program, workers outlive their batches (pool.hpp), and
-// a pool may cancel a batch that it no longer needs. A worker that dies in a canceled batch is
-// replaced, and no seed gets the blame.
+// With our own Raft, and if the adapter is a separate program, workers outlive their batches
+// (pool.hpp), and a pool may cancel a batch that it no longer needs. A worker that dies in a
+// canceled batch is replaced, and no seed gets the blame.
 #pragma once
 
 #include <poll.h>

@@ -65,8 +65,8 @@ TEST(Pool, ReturnsAnswersOfAnySize) {
     EXPECT_FALSE(pool.next().has_value());
 }
 
-// Seeds 1 to 640 make batches of 16.
-constexpr std::uint64_t many = 640;
+// Seeds 1 to 200 make batches of 16.
+constexpr std::uint64_t many = 200;
 
 TEST(Pool, ContinuesWithTheNextSeedAfterAWorkerDied) {
     const WorkerTask task = [](const Assignment& assignment) {
@@ -108,6 +108,18 @@ TEST(Pool, GivesTheSameAnswersForAnyNumberOfJobsEvenIfTheTaskKeepsState) {
     EXPECT_NE(one.find("0:16=16 0:17=1 "), std::string::npos) << one;
     EXPECT_EQ(outcomes({{0, 1, many}}, task, 2), one);
     EXPECT_EQ(outcomes({{0, 1, many}}, task, 5), one);
+}
+
+TEST(Pool, StartsANewWorkerOnlyAfterADeathIfItReusesThem) {
+    const WorkerTask task = [](const Assignment& assignment) {
+        static int calls = 0;
+        if (assignment.seed == 100) ::_exit(3);
+        return bytes_of(std::to_string(++calls));
+    };
+    Pool pool({{0, 1, many}}, task, {.reuses_workers = true});
+    const std::string all = outcomes(pool);
+    EXPECT_NE(all.find("0:99=99 0:100=exit 0:101=1 "), std::string::npos) << all;
+    EXPECT_TRUE(all.ends_with("0:200=100")) << all;
 }
 
 TEST(Pool, KillsAWorkerWhoseEventDoesNotEnd) {

@@ -96,6 +96,7 @@ unsigned workers_worth_starting(const std::vector<programs::SeedRange>& work) {
 // any.
 programs::Pool pool_of(const CampaignRequest& campaign, const SimulationOptions& options) {
     programs::PoolOptions pool_options{.jobs = options.jobs,
+                                       .reuses_workers = options.guest == nullptr,
                                        .is_interrupted = options.is_interrupted,
                                        .report = campaign.show_progress,
                                        .report_slow = [&campaign](const programs::SlowSeed& slow) {

@@ -35,6 +35,7 @@ programs::Pool PoolExecutor::pool_for(const std::vector<Scenario>& scenarios,
     const std::vector<programs::SeedRange> work{{0, 0, scenarios.size() - 1}};
     programs::PoolOptions pool_options{.jobs = options_.jobs,
                                        .batch = scenarios_per_batch,
+                                       .reuses_workers = options_.guest == nullptr,
                                        .report = [this](const Activity&) { report_(); }};
     // The limits on the work don't end a recording, but Ctrl-C does.
     pool_options.is_interrupted = options_.is_interrupted;
