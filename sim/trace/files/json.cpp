@@ -2,12 +2,14 @@
 #include "sim/trace/files/json.hpp"
 
 #include <algorithm>
+#include <array>
 #include <tuple>
 
 #include "sim/base/check.hpp"
 #include "sim/base/text.hpp"
 #include "sim/trace/files/header.hpp"
 #include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json_line.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/upgrade.hpp"
@@ -194,27 +196,22 @@ std::string to_jsonl(const Trace& trace) {
 
 namespace {
 
-using Json = nlohmann::json;
 using Problem = std::string;  // what is wrong with a line, or empty
 
 // Reads a number, or a word that stands for one.
-std::optional<std::uint64_t> value_in(const Json& json, const WordList* words) {
-    if (words != nullptr && json.is_string()) {
-        if (const auto number = words->number(json.get_ref<const std::string&>())) return number;
+std::optional<std::uint64_t> value_in(const JsonValue& json, const WordList* words) {
+    if (words != nullptr && json.type == JsonValue::Type::text) {
+        if (const auto number = words->number(json.text)) return number;
     }
     return number_in(json);
 }
 
-std::optional<NodeId> address_in(const Json& json) {
-    if (!json.is_string()) return std::nullopt;
-    return address_named(json.get_ref<const std::string&>());
-}
-
 // Returns the beginning of an invalid value, for an error message.
-std::string shown(const Json& json) {
+std::string shown(const JsonValue& json) {
     constexpr std::size_t enough = 40;
-    if (json.is_structured()) return json.is_array() ? "a list" : "an object";
-    const std::string text = json.dump(-1, ' ', true, Json::error_handler_t::replace);
+    if (json.type == JsonValue::Type::list) return "a list";
+    if (json.type == JsonValue::Type::object) return "an object";
+    const std::string text = nlohmann::json::parse(json.source).dump(-1, ' ', true);
     return text.size() <= enough ? text : text.substr(0, enough) + "...";
 }
 
@@ -223,11 +220,11 @@ class LineReader {
   public:
     explicit LineReader(Trace& trace) : trace_(trace), names_(trace.schema) {}
 
-    Problem read(const Json& line) {
-        if (!line.is_object()) return "an event is an object: {\"seq\":...}";
-        const auto seq = line.find("seq");
+    Problem read(const JsonValue& line) {
+        if (line.type != JsonValue::Type::object) return "an event is an object: {\"seq\":...}";
+        const JsonValue* const seq = line.find("seq");
         const Seq next = trace_.records.size() + 1;
-        const std::optional<Seq> number = seq == line.end() ? std::nullopt : number_in(*seq);
+        const std::optional<Seq> number = seq == nullptr ? std::nullopt : number_in(*seq);
         if (number == Seq{0} && next == 1) return beginning(line);
         if (number != next)
             return fmt::format(
@@ -236,59 +233,55 @@ class LineReader {
     }
 
   private:
-    Problem beginning(const Json& line) {
-        const auto set = line.find("set");
-        if (set == line.end() || line.size() != 2) return "event 0 has facts only";
+    Problem beginning(const JsonValue& line) {
+        const JsonValue* const set = line.find("set");
+        if (set == nullptr || line.size != 2) return "event 0 has facts only";
         return facts(*set, 0);
     }
 
-    Problem event(const Json& line, Seq seq) {
-        const auto kind_found = line.find("kind");
-        if (kind_found == line.end()) return "the event has no \"kind\"";
+    Problem event(const JsonValue& line, Seq seq) {
+        const JsonValue* const kind_found = line.find("kind");
+        if (kind_found == nullptr) return "the event has no \"kind\"";
         const auto kind = value_in(*kind_found, &names_.kinds());
         if (!kind || *kind > 255)
             return fmt::format("{} is not a kind of the schema", shown(*kind_found));
         Record record;
         record.kind = static_cast<Kind>(*kind);
         details_.clear();
-        for (const auto& [key, value] : line.items()) {
-            const std::optional<std::uint64_t> detail = names_.details().number(key);
-            const bool is_detail =
-                detail && names_.of(record.kind).may_have(static_cast<DetailKey>(*detail));
-            if (is_detail ? !add_detail(static_cast<DetailKey>(*detail), value)
-                          : !set_field(record, key, value))
-                return fmt::format("\"{}\" cannot be {} in an event of kind {}", key, shown(value),
-                                   shown(*kind_found));
-        }
+        for (const JsonValue& member : line)
+            if (!read_member(record, member, line))
+                return fmt::format("\"{}\" cannot be {} in an event of kind {}", member.key,
+                                   shown(member), shown(*kind_found));
         trace_.records.push_back(record);
         trace_.add_details(seq, details_.view());
-        if (const auto text = line.find("text"); text != line.end()) {
+        if (const JsonValue* const text = line.find("text")) {
             const auto string = string_in(*text);
             if (!string) return "\"text\" is not a string";
             trace_.add_text(seq, *string);
         }
-        const auto set = line.find("set");
-        return set == line.end() ? Problem() : facts(*set, seq);
+        const JsonValue* const set = line.find("set");
+        return set == nullptr ? Problem() : facts(*set, seq);
     }
 
     // Returns false if the detail can't have this value.
-    bool add_detail(DetailKey key, const Json& value) {
+    bool add_detail(DetailKey key, const JsonValue& value) {
         const Names::DetailNames& names = names_.of(key);
         std::optional<std::uint64_t> number;
         switch (names.type) {
             case DetailType::nodes:
                 return add_addresses(key, value);
             case DetailType::groups:
-                for (const Json& group : value) {
+                for (const JsonValue& group : value) {
                     if (!add_addresses(key, group)) return false;
                     details_.add(key, nobody.value);
                 }
-                return value.is_array();
+                return value.type == JsonValue::Type::list;
             case DetailType::flag:
-                if (value.is_boolean()) number = value.get<bool>() ? 1 : 0;
+                if (value.type == JsonValue::Type::yes) number = 1;
+                if (value.type == JsonValue::Type::no) number = 0;
                 break;
             case DetailType::node:
-                if (const auto address = address_in(value)) number = address->value;
+                if (const auto address = address_named(value.text)) number = address->value;
                 break;
             case DetailType::number:
             case DetailType::word:
@@ -298,17 +291,19 @@ class LineReader {
         return number.has_value();
     }
 
-    bool add_addresses(DetailKey key, const Json& list) {
-        for (const Json& name : list) {
-            const NodeId address = address_in(name).value_or(nobody);
+    bool add_addresses(DetailKey key, const JsonValue& list) {
+        for (const JsonValue& name : list) {
+            const NodeId address = address_named(name.text).value_or(nobody);
             if (address == nobody) return false;
             details_.add(key, address.value);
         }
-        return list.is_array();
+        return list.type == JsonValue::Type::list;
     }
 
-    // Returns false if there is no such field or it can't have this value.
-    bool set_field(Record& record, const std::string& key, const Json& value) const {
+    // Sets the field, or adds the detail, that a member of `line` stands for. Returns false if
+    // there is none, or if it can't have this value. If a key occurs twice, the last one counts.
+    bool read_member(Record& record, const JsonValue& value, const JsonValue& line) {
+        const std::string_view key = value.key;
         if (key == "kind" || key == "text" || key == "set") return true;  // read by event()
         if (key == "node") return set_address(record.node, value);
         if (key == "peer") return set_address(record.peer, value);
@@ -321,40 +316,45 @@ class LineReader {
         if (key == "op") return set_number(record.op.value, value);
         if (key == names.a.key) return set_number(record.a, value, names.a.words);
         if (key == names.b.key) return set_number(record.b, value, names.b.words);
-        return key == names.label.key && set_number(record.label, value, names.label.words);
+        if (key == names.label.key) return set_number(record.label, value, names.label.words);
+        const std::optional<std::uint64_t> detail = names_.details().number(key);
+        if (!detail || !names.may_have(static_cast<DetailKey>(*detail))) return false;
+        return line.find(key) != &value || add_detail(static_cast<DetailKey>(*detail), value);
     }
 
-    static bool set_address(NodeId& id, const Json& value) {
-        const std::optional<NodeId> address = address_in(value);
+    static bool set_address(NodeId& id, const JsonValue& value) {
+        const std::optional<NodeId> address = address_named(value.text);
         if (address) id = *address;
         return address.has_value();
     }
 
     // Returns false if the value is no number, or too large for the field.
     template <class Number>
-    static bool set_number(Number& field, const Json& value, const WordList* words = nullptr) {
+    static bool set_number(Number& field, const JsonValue& value, const WordList* words = nullptr) {
         const std::optional<std::uint64_t> number = value_in(value, words);
         if (number) field = static_cast<Number>(*number);
         return number == static_cast<std::uint64_t>(field);
     }
 
-    Problem facts(const Json& set, Seq seq) {
+    Problem facts(const JsonValue& set, Seq seq) {
         constexpr const char* form = "\"set\" is a list of [\"n1\",\"field\",before,after]";
-        if (!set.is_array()) return form;
-        for (const Json& item : set) {
-            if (!item.is_array() || item.size() != 4) return form;
-            const auto entity = address_in(item[0]);
-            const auto field = value_in(item[1], &names_.fields());
-            if (!entity) return fmt::format("{} is not a node or client", shown(item[0]));
+        if (set.type != JsonValue::Type::list) return form;
+        for (const JsonValue& fact : set) {
+            if (fact.type != JsonValue::Type::list || fact.size != 4) return form;
+            std::array<const JsonValue*, 4> item{};
+            for (std::size_t i = 0; const JsonValue& part : fact) item[i++] = &part;
+            const auto entity = address_named(item[0]->text);
+            const auto field = value_in(*item[1], &names_.fields());
+            if (!entity) return fmt::format("{} is not a node or client", shown(*item[0]));
             if (!field || *field > 255)
-                return fmt::format("{} is not a field of the schema", shown(item[1]));
+                return fmt::format("{} is not a field of the schema", shown(*item[1]));
             const auto number = static_cast<std::uint8_t>(*field);
             const WordList* const words = names_.values_of_field(number);
-            const auto before = value_in(item[2], words);
-            const auto after = value_in(item[3], words);
+            const auto before = value_in(*item[2], words);
+            const auto after = value_in(*item[3], words);
             if (!before || !after)
-                return fmt::format("{} cannot be {}", shown(item[1]),
-                                   shown(before ? item[3] : item[2]));
+                return fmt::format("{} cannot be {}", shown(*item[1]),
+                                   shown(*item[before ? 3 : 2]));
             trace_.facts.push_back({seq, *entity, number, *before, *after});
         }
         return {};
@@ -395,14 +395,15 @@ Result<Trace> from_jsonl(std::string_view text, const std::string& file) {
     constexpr std::size_t shortest_line = 20;
     trace.records.reserve(
         std::min<std::size_t>(header.value().events, text.size() / shortest_line));
+    JsonLine parser;
     LineReader reader(trace);
     for (std::string_view line = next_line(); !line.empty(); line = next_line()) {
         if (line.size() > longest_trace_line) return error(beyond_trace_limit("64 MiB in a line"));
-        const Json json = Json::parse(line, nullptr, false);
-        if (json.is_discarded())
+        const JsonValue* const json = parser.parse(line);
+        if (json == nullptr)
             return error(is_cut_off() ? "the trace is cut off in the middle of this line"
                                       : "this line is not JSON");
-        if (Problem problem = reader.read(json); !problem.empty()) return error(problem);
+        if (Problem problem = reader.read(*json); !problem.empty()) return error(problem);
     }
     const TraceHeader& claims = header.value();
     for (const auto& [what, claimed, found] :

@@ -76,9 +76,12 @@ std::optional<std::uint64_t> number_in(const nlohmann::json& json) {
     if (json.is_number_unsigned()) return json.get<std::uint64_t>();
     if (json.is_number_integer()) return static_cast<std::uint64_t>(json.get<std::int64_t>());
     if (!json.is_string()) return std::nullopt;
-    const auto& text = json.get_ref<const std::string&>();
+    return number_in_hex(json.get_ref<const std::string&>());
+}
+
+std::optional<std::uint64_t> number_in_hex(std::string_view text) {
     if (!text.starts_with("0x")) return std::nullopt;
-    return whole_number<std::uint64_t>(std::string_view(text).substr(2), 16);
+    return whole_number<std::uint64_t>(text.substr(2), 16);
 }
 
 std::optional<std::string> string_in(const nlohmann::json& json) {

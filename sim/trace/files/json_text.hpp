@@ -25,5 +25,7 @@ void append_string(std::string& out, std::string_view text);
 // Read what the functions above wrote. Return nullopt for anything else, such as a fraction.
 std::optional<std::uint64_t> number_in(const nlohmann::json& json);
 std::optional<std::string> string_in(const nlohmann::json& json);
+// Likewise for the content of a string, such as 0x2a.
+std::optional<std::uint64_t> number_in_hex(std::string_view text);
 
 }  // namespace whitewater::sim

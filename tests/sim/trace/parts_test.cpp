@@ -6,6 +6,7 @@
 #include "sim/trace/deflate/deflate.hpp"
 #include "sim/trace/files/columns.hpp"
 #include "sim/trace/files/invariants.hpp"
+#include "sim/trace/files/json_line.hpp"
 #include "sim/trace/files/json_text.hpp"
 #include "sim/trace/names.hpp"
 #include "tests/sim/trace/samples.hpp"
@@ -17,6 +18,41 @@ std::string number_text(std::uint64_t value) {
     std::string text;
     append_number(text, value);
     return text;
+}
+
+// Builds the tree of a value from its parts.
+nlohmann::json tree_of(const JsonValue& value) {
+    using enum JsonValue::Type;
+    if (value.type == number) return static_cast<std::int64_t>(value.number);
+    if (value.type == text) return value.text;
+    if (value.type == yes || value.type == no) return value.type == yes;
+    if (value.type == other) return nlohmann::json::parse(value.source);
+    nlohmann::json tree = value.type == list ? nlohmann::json::array() : nlohmann::json::object();
+    for (const JsonValue& part : value)
+        (value.type == list ? tree.emplace_back() : tree[std::string(part.key)]) = tree_of(part);
+    return tree;
+}
+
+TEST(JsonLine, AgreesWithTheLibraryAfterEachChangeOfOneCharacter) {
+    const std::string line =
+        R"({"a":[0,-12,1.5,[],["n1",{}]], "b\n":{"c":true,"d":null},"é":"\"\u00e9", "a2":false})";
+    JsonLine parser;
+    const auto compare = [&parser](const std::string& changed) {
+        const nlohmann::json expected = nlohmann::json::parse(changed, nullptr, false);
+        const JsonValue* const value = parser.parse(changed);
+        ASSERT_EQ(value == nullptr, expected.is_discarded()) << changed;
+        if (value == nullptr) return;
+        EXPECT_EQ(tree_of(*value), expected) << changed;
+        EXPECT_EQ(nlohmann::json::parse(value->source), expected) << changed;
+    };
+    for (std::size_t i = 0; i <= line.size(); ++i) {
+        compare(line.substr(0, i));
+        compare(std::string(line).erase(i, 1));
+        for (const char mark : std::string_view("{}[],:\"\\ \t01-+.ex\x01\x7f\xff")) {
+            compare(std::string(line).insert(i, 1, mark));
+            compare(std::string(line).replace(i, 1, 1, mark));
+        }
+    }
 }
 
 TEST(JsonText, WritesNumbersThatEveryReaderReadsExactly) {

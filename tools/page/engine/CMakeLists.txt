@@ -40,7 +40,8 @@ add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
 set(folders sim raft kv scenarios/language scenarios/run scenarios/verdict scenarios/explain
   scenarios/export scenarios/report/result)
 # The sources in this folder have smaller substitutes for these.
-set(replaced sim/trace/deflate/ sim/trace/files/json.cpp sim/world/posix/ raft/guest/
+set(replaced sim/trace/deflate/ sim/trace/files/json.cpp sim/trace/files/json_line.cpp
+  sim/world/posix/ raft/guest/
   scenarios/run/real_files/)
 list(TRANSFORM folders REPLACE ".+" ${root}/\\0/*.cpp)
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folders})
