@@ -31,6 +31,7 @@ static void save(server *self, ww_save save) {
     save.struct_size = sizeof save;
     save.term = self->term, save.voted_for = self->voted_for;
     self->harness->save(self->harness, &save);
+    if (save.id == 0) self->has_blocked = true;
 }
 
 static int set_term(struct raft_io *io, raft_term term) {

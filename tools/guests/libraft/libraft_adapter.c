@@ -13,6 +13,7 @@
 #include "snapshots.h"
 #include "state_machine.h"
 #include "status.h"
+#include "ticks.h"
 #include "version.h"
 
 /* ---- The rest of the raft_io ----------------------------------------------------------------- */
@@ -106,6 +107,7 @@ static void *start(ww_harness *harness, const ww_start *from) {
     self->from = NULL;
     if (error != 0) fail(self, raft_strerror(error));
     run_callbacks(self);
+    set_alarm(self);
     return self;
 }
 
@@ -142,8 +144,9 @@ static void deliver(server *self, const ww_event *event) {
 static void step(void *server_, const ww_event *event) {
     server *self = server_;
     memory = &self->memory;
-    self->now_us = event->now_us;
-    if (event->kind == WW_TICK) self->next_tick_us = event->now_us + self->tick_interval_us;
+    catch_up(self, event->now_us);
+    if (event->kind == WW_TICK)
+        self->next_tick_us = event->now_us + self->tick_interval_us, self->has_blocked = false;
     if (event->kind == WW_SAVED)
         self->saved = event->id;
     else if (event->kind == WW_SAVE_FAILED)
@@ -157,6 +160,7 @@ static void step(void *server_, const ww_event *event) {
     // The library sets no message when it gives up, so raft_errmsg is empty or about an older call.
     if (!self->is_closing && raft_state(&self->raft) == RAFT_UNAVAILABLE)
         fail(self, "the server has shut itself down");
+    set_alarm(self);
     if (self->is_closing && self->after_delays.first == NULL && self->saved == self->last_save)
         end_close(self);
 }

@@ -26,6 +26,8 @@ typedef struct {
     const ww_start *from; /* valid during start() */
 
     uint64_t now_us, next_tick_us, tick_interval_us, random_state;
+    uint64_t alarm_us; /* the first tick that has work */
+    bool has_blocked;  /* it has waited for its disk since its last WW_TICK */
     raft_io_tick_cb tick;
     raft_io_recv_cb receive;
     queue after_saves, after_delays;

@@ -37,7 +37,7 @@ static void status(void *server_, ww_status *out) {
     }
     out->role = role_of(raft), out->term = raft->current_term, out->leader = leader(self);
     out->commit_index = raft->commit_index, out->applied_index = raft->last_applied;
-    out->next_tick_us = self->next_tick_us;
+    out->next_tick_us = self->alarm_us;
     list_members(self, out);
     if (out->role == WW_CANDIDATE) out->votes_received = self->votes;
     if (out->role == WW_LEADER) out->match_index = self->match_index;

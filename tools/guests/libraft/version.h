@@ -79,6 +79,41 @@ static inline raft_index match_index_of(const struct raft *leader, unsigned i) {
     return leader->leader_state.progress[i].match_index;
 }
 
+static inline raft_time earlier(raft_time first, raft_time second) {
+    return first < second ? first : second;
+}
+
+/* Returns the time of a leader's next quorum check or heartbeat, or 0 if it has other work. */
+static inline raft_time next_timeout_of_leader_ms(struct raft *leader) {
+    enum { PROBE, PIPELINE }; /* of a follower's progress; the third state sends a snapshot */
+    if (leader->leader_state.promotee_id != 0) return 0;
+    raft_time next = leader->election_timer_start + leader->election_timeout;
+    for (unsigned i = 0; i < leader->configuration.n; ++i) {
+        const struct raft_server *member = &leader->configuration.servers[i];
+        if (member->id == leader->id || member->role == RAFT_SPARE) continue;
+        const struct raft_progress *progress = &leader->leader_state.progress[i];
+        const bool has_all = progress->next_index == raft_last_index(leader) + 1;
+        if (progress->state != PROBE && !(progress->state == PIPELINE && has_all)) return 0;
+        next = earlier(next, progress->last_send + leader->heartbeat_timeout);
+    }
+    return next;
+}
+
+/* Returns the time before which the library's tick does nothing. An answer that is too early only
+ * makes the simulation slower. */
+static inline raft_time next_timeout_ms(struct raft *raft, raft_time now_ms) {
+    if (raft->transfer != NULL || raft->state == RAFT_UNAVAILABLE) return 0;
+    if (raft->state == RAFT_LEADER) return next_timeout_of_leader_ms(raft);
+    if (raft->state == RAFT_CANDIDATE)
+        return raft->election_timer_start + raft->candidate_state.randomized_election_timeout;
+    for (unsigned i = 0; i < raft->configuration.n; ++i) {
+        const struct raft_server *member = &raft->configuration.servers[i];
+        if (member->id == raft->id && member->role == RAFT_VOTER)
+            return raft->election_timer_start + raft->follower_state.randomized_election_timeout;
+    }
+    return now_ms + raft->election_timeout; /* a non-voter never starts an election */
+}
+
 static inline void emit(struct raft_tracer *tracer, const char *file, int line, const char *text) {
     (void)file, (void)line;
     ww_harness *harness = tracer->impl;
