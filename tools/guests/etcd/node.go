@@ -8,7 +8,6 @@ import (
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
-	"go.etcd.io/raft/v3/tracker"
 )
 
 // node has the methods of raft.RawNode that the adapter calls.
@@ -33,10 +32,10 @@ type node interface {
 func (s *server) startNode(config *raft.Config) {
 	if s.usesGoroutine {
 		running := raft.RestartNode(config)
-		n := &steppedNode{node: running, raw: rawNodeOf(running), ticks: ticksOf(running)}
+		n := &steppedNode{node: running, raw: rawNodeOf(running), ticks: ticksOf(running), id: config.ID}
 		n.wait()
 		s.node, s.raw, s.inner = n, n.raw, innerStateOf(n.raw)
-		n.tracker = s.inner.tracker
+		n.inner = s.inner
 		return
 	}
 	raw := must(raft.NewRawNode(config))
@@ -53,27 +52,28 @@ func (s *server) Crash() {
 // steppedNode makes one call of a Node at a time, and waits until the goroutine has handled it.
 // So the goroutine's select never has two cases to choose from, and Go's scheduler decides nothing.
 type steppedNode struct {
-	node    raft.Node
-	raw     *raft.RawNode // the RawNode inside node, which the adapter only reads
-	tracker *tracker.ProgressTracker
-	ticks   chan struct{}
-	status  raft.Status
+	node  raft.Node
+	raw   *raft.RawNode // the RawNode inside node, which the adapter only reads
+	inner innerState
+	ticks chan struct{}
+	id    uint64
 }
 
-// wait returns once the Node's goroutine has handled all earlier calls. It asks for Status, which
-// the goroutine answers only between two calls.
-func (n *steppedNode) wait() { n.status = n.node.Status() }
+// wait returns once the Node's goroutine has handled all earlier calls. It sends a report about
+// nobody, which the goroutine takes only between two calls, and then drops. Status would do, too,
+// but it copies the members and their progress.
+func (n *steppedNode) wait() { n.node.ReportUnreachable(raft.None) }
 
 // takesProposals returns false if a proposal could block: without a leader, or after the server's
 // removal. A real caller would give up after a timeout.
 func (n *steppedNode) takesProposals() bool {
-	return n.status.Lead != raft.None && n.tracker.Progress[n.status.ID] != nil
+	return *n.inner.lead != raft.None && n.inner.tracker.Progress[n.id] != nil
 }
 
 func (n *steppedNode) Tick() {
 	defer n.wait()
 	n.node.Tick()
-	for len(n.ticks) > 0 { // only this channel has a buffer, so Status could overtake a tick
+	for len(n.ticks) > 0 { // only this channel has a buffer, so wait could overtake a tick
 		runtime.Gosched()
 	}
 }
@@ -119,7 +119,7 @@ func (n *steppedNode) Campaign() error {
 
 func (n *steppedNode) TransferLeader(to uint64) {
 	defer n.wait()
-	n.node.TransferLeadership(context.Background(), n.status.Lead, to)
+	n.node.TransferLeadership(context.Background(), *n.inner.lead, to)
 }
 
 func (n *steppedNode) ReportUnreachable(id uint64) {
@@ -132,7 +132,7 @@ func (n *steppedNode) ReportSnapshot(id uint64, status raft.SnapshotStatus) {
 	n.node.ReportSnapshot(id, status)
 }
 
-func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.status.BasicStatus }
+func (n *steppedNode) BasicStatus() raft.BasicStatus { return n.raw.BasicStatus() }
 
 func (n *steppedNode) Status() raft.Status { return n.node.Status() }
 
