@@ -28,7 +28,8 @@ def act(letter: bytes, *fields: bytes) -> None:
 def send(to: int, message: Message) -> None:
     """Sends a message to another server's receive(). It can be lost, late, or doubled."""
     node = _running.required()
-    require(node.invoker.adapter, "receive", "send()")
+    if not node.network.has_receive:
+        require(node.invoker.adapter, "receive", "send()")
     node.network.send(to, message)
 
 

@@ -1,11 +1,12 @@
 """Encodes the values that an adapter passes, and explains those that are wrong."""
 import inspect
 import reprlib
+import struct
 from enum import Enum
 from typing import Any, NoReturn, TypeVar
 
 from ._mistakes import mistake
-from ._pipe import pack, sized
+from ._pipe import ZERO, pack, sized
 
 T = TypeVar("T")
 NUMBER_LIMIT = 1 << 61
@@ -38,7 +39,7 @@ def while_running(part_of_server: T | None) -> T:
 
 
 def constant(name: str, value: object, kind: type[Enum]) -> bytes:
-    return pack(instance(name, value, kind)._value_)
+    return pack((value if isinstance(value, kind) else instance(name, value, kind))._value_)
 
 
 def number(name: str, value: object) -> bytes:
@@ -47,6 +48,21 @@ def number(name: str, value: object) -> bytes:
     if value is None or value == -1:
         wrong(name, value, "use 0 for none" + (f", and {ADD_ONE_HINT}" if "index" in name else ""))
     wrong(name, value, "make it an int from 0 to 2**61 - 1")
+
+
+class Numbers:
+    """Encodes several fields at once, because a call of number() for each would be slow."""
+
+    def __init__(self, *names: str) -> None:
+        self.names, self.pack = names, struct.Struct(f"<{len(names)}Q").pack
+
+    def encode(self, *values: Any) -> bytes:
+        try:
+            if max(values) < NUMBER_LIMIT:
+                return self.pack(*values)
+        except (TypeError, struct.error):
+            pass
+        return b"".join(map(number, self.names, values))
 
 
 def index(name: str, value: object) -> bytes:
@@ -63,9 +79,11 @@ def server(name: str, value: object) -> bytes:
 
 
 def server_or_none(name: str, value: object) -> bytes:
+    if value is None:
+        return ZERO
     if value == 0 or value == -1:
         wrong(name, value, "use None for nobody, and if your servers count from 0, add 1 to each")
-    return pack(0) if value is None else server(name, value)
+    return server(name, value)
 
 
 def raw(name: str, value: object) -> bytes:

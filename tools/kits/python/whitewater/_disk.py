@@ -18,7 +18,7 @@ from typing import Any
 
 from . import _checked as checked
 from ._mistakes import mistake
-from ._pipe import Fields, counted, pack, pipe, text
+from ._pipe import ZERO, Fields, counted, pack, pipe, text
 from ._status import Members, encode_members
 
 
@@ -51,16 +51,20 @@ class Snapshot:
     metadata: bytes = b""
 
 
+DURABLE = asyncio.Event()  # of all saves for which the whole server has waited
+DURABLE.set()
+
+
 class Save:
     """A write that has begun. A task can await it, and a Message can name it as `after_save`."""
 
     def __init__(self, id: int) -> None:
-        self._id, self._done = id, asyncio.Event()
+        self._id, self._done = id, asyncio.Event() if id else DURABLE
 
     @property
     def is_durable(self) -> bool:
         """True once no crash can lose this write."""
-        return self._id == 0 or self._done.is_set()
+        return self._done.is_set()
 
     def __await__(self) -> Generator[Any, None, None]:
         if not self.is_durable:
@@ -80,7 +84,7 @@ def encode_entry(entry: Entry) -> bytes:
 
 def encode_snapshot(snapshot: Snapshot | None) -> bytes:
     if snapshot is None:
-        return pack(0) * 4
+        return ZERO * 4
     checked.instance("the snapshot", snapshot, Snapshot)
     return (checked.index("Snapshot.index", snapshot.index)
             + checked.number("Snapshot.term", snapshot.term)
@@ -176,17 +180,18 @@ class Disk:
         pipe.write(
             b"S", checked.server_or_none("voted_for", self._vote),
             checked.number("term", self._term), pack(save._id),
-            pack(0) if first_index is None else checked.index("first_index", first_index),
+            ZERO if first_index is None else checked.index("first_index", first_index),
             counted(map(encode_entry, entries)), encode_snapshot(snapshot),
             counted(text(checked.instance("a key", key, str)) + checked.data(f"keys[{key!r}]", data)
-                    for key, data in keys.items()),
+                    for key, data in keys.items()) if keys else ZERO,
             pack(bool(keeps_log)), checked.number("compact_index", compact_index),
-            counted(() if snapshot_members is None
-                    else encode_members("snapshot_members", snapshot_members)))
+            ZERO if snapshot_members is None
+            else counted(encode_members("snapshot_members", snapshot_members)))
         self._snapshot = snapshot or self._snapshot
         if snapshot and not keeps_log:
             self._begin_after(snapshot)
-        self._compact(compact_index)
+        if compact_index:
+            self._compact(compact_index)
         if first_index:
             self._replace(first_index, entries)
         for key, data in keys.items():

@@ -1,19 +1,24 @@
 """Passes each kind of event to its method of the adapter. whitewater.h explains the kinds."""
+import struct
+
 from . import _running
 from ._node import Node
 from ._pipe import Fields
 from ._requests import Request, RequestKind
 from ._status import Change, members_from
 
+EVENT = struct.Struct("<6Q")  # the server, kind, peer, time, ID, and the size of the data
 
-def step(node: Node, fields: Fields) -> None:
+
+def step(nodes: dict[int, Node], fields: Fields) -> None:
     """Reads an event, moves the server's clock to its time, and runs the server until it is idle.
 
     The fields `peer` and `id` depend on the kind. In a change of members, `peer` is 1 if the change
     is joint. In a snapshot, `id` is its index.
     """
-    kind, peer, now_us = fields.number(), fields.number(), fields.number()
-    id, data, node.apply_delay_us = fields.number(), fields.data(), fields.number()
+    handle, kind, peer, now_us, id, size = fields.numbers(EVENT)
+    node = nodes[handle]
+    data, node.apply_delay_us = fields.take(size), fields.number()
     invoke = node.invoker.invoke
 
     def deliver() -> None:

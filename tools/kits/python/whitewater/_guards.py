@@ -66,7 +66,7 @@ def install() -> None:
            "create_unix_server getaddrinfo add_reader add_writer", SOCKET)
 
 
-def install_for_run() -> None:
+def install_for_runs() -> None:
     """Forbids what is harmless during an import, such as a socket that only probes for IPv6."""
     forbid(socket.socket, "__init__ connect connect_ex bind accept send sendall sendto", SOCKET)
     forbid(socket, "getaddrinfo gethostbyname", SOCKET)

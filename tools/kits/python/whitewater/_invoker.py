@@ -34,6 +34,14 @@ class Invoker:
                on_result: Callable[[Any], None] | None = None) -> None:
         """Calls a method of the adapter, and passes on its result unless that is None."""
         method = self.last_method = getattr(self.adapter, name)
+        result = method(self.server, *arguments)
+        self.last_method = method
+        if result is not None:
+            self.take_result(name, result, on_result)
+
+    def take_result(self, name: str, result: object,
+                    on_result: Callable[[Any], None] | None) -> None:
+        method = self.last_method
 
         def finish(result: object) -> None:
             self.last_method = method
@@ -50,8 +58,7 @@ class Invoker:
             except Exception as error:
                 crash(error)
 
-        result = method(self.server, *arguments)
-        if result is not None and inspect.isawaitable(result):
+        if inspect.isawaitable(result):
             self.loop.create_task(wait_for(result))
         else:
             finish(result)

@@ -9,10 +9,9 @@ from dataclasses import KW_ONLY, dataclass
 from enum import Enum
 
 from . import _checked as checked
-from ._checked import number
 from ._disk import Save
 from ._mistakes import warn_once
-from ._pipe import pack, pipe, sized, text
+from ._pipe import ZERO, pack, pipe, sized, text
 
 
 class MessageKind(Enum):
@@ -66,10 +65,19 @@ class Message:
     is_retransmission: bool = False
 
 
+# The numbers of a message, in the order of its frame. Its text comes between the two groups.
+POSITION = checked.Numbers("Message.term", "Message.index", "Message.after_save")
+DETAILS = checked.Numbers(
+    "Message.last_term", "Message.prev_index", "Message.prev_term", "Message.commit_index",
+    "Message.chunk_offset", "Message.chunk_end", "Message.snapshot_size",
+    "Message.is_retransmission")
+ACCEPTED = (None, True, False)
+
+
 def transmit(to: int, message: Message, header: bytes) -> None:
     """Sends the kit's `header`, followed by the message's data."""
     accepted, after_save = message.accepted, message.after_save
-    if accepted not in (None, True, False):
+    if accepted not in ACCEPTED:
         checked.wrong("Message.accepted", accepted, "make it True or False")
     if message.kind in VOTES_AND_ACKS and (accepted is None or (accepted and not message.term)):
         warn_once(f"the checks can't tell what this {message.kind.name} promises; give it `term` "
@@ -77,17 +85,12 @@ def transmit(to: int, message: Message, header: bytes) -> None:
     pipe.write(
         b"M", pack(to),
         checked.constant("Message.kind", message.kind, MessageKind),
-        pack((None, True, False).index(accepted)),
+        pack(ACCEPTED.index(accepted)),
         sized(header + checked.raw("Message.data", message.data)),
-        number("Message.term", message.term),
-        number("Message.index", message.index),
-        pack(checked.instance("Message.after_save", after_save, Save)._id if after_save else 0),
-        text(message.text),
-        number("Message.last_term", message.last_term),
-        number("Message.prev_index", message.prev_index),
-        number("Message.prev_term", message.prev_term),
-        number("Message.commit_index", message.commit_index),
-        number("Message.chunk_offset", message.chunk_offset),
-        number("Message.chunk_end", message.chunk_end),
-        number("Message.snapshot_size", message.snapshot_size),
-        pack(bool(message.is_retransmission)))
+        POSITION.encode(
+            message.term, message.index,
+            checked.instance("Message.after_save", after_save, Save)._id if after_save else 0),
+        ZERO if message.text == "" else text(message.text),
+        DETAILS.encode(message.last_term, message.prev_index, message.prev_term,
+                       message.commit_index, message.chunk_offset, message.chunk_end,
+                       message.snapshot_size, bool(message.is_retransmission)))

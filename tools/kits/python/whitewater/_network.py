@@ -20,6 +20,7 @@ class Network:
         self.seen_calls: set[tuple[int, bytes]] = set()
         self.connections: dict[int, Connection] = {}
         self.has_connections = defines(invoker.adapter, "connected")
+        self.has_receive = defines(invoker.adapter, "receive")
 
     def check_peer(self, peer: int) -> None:
         checked.server("the receiver", peer)

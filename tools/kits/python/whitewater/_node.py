@@ -14,7 +14,7 @@ from ._network import Network
 from ._pipe import Fields, pack, pipe, text
 from ._server import Server, defines, require
 from ._start import Start
-from ._status import Role, Status, checked_time, encode_status
+from ._status import CANDIDATE, Role, Status, checked_time, encode_status
 
 MOST_CALLBACKS = 50_000  # more in one event mean that the adapter's tasks never wait
 MOST_OVERDUE_TICKS = 1000  # more in a row mean that Status.next_tick is stuck in the past
@@ -34,6 +34,7 @@ class Ticker:
         self.next_tick, self.tick_lag, self.overdue_ticks = math.inf, 0.0, 0
         self.first_timeout = self.clock.now + self.start.election_timeout_min
         self.early_terms: set[int] = set()
+        self.has_tick = defines(self.adapter, "tick")
 
     def tick(self) -> None:
         # If the tick isn't due yet, an asyncio timer has woken the server.
@@ -48,8 +49,11 @@ class Ticker:
 
     def plan_tick(self, time: float | None) -> None:
         """Notes Status.next_tick. Reports a mistake if it is far away, or stays in the past."""
+        if time == self.next_tick and self.clock.now < self.next_tick < math.inf:
+            self.overdue_ticks = 0
+            return  # most events leave it as it is
         self.next_tick = math.inf if time is None else checked_time("Status.next_tick", time)
-        if time is not None:
+        if time is not None and not self.has_tick:
             require(self.adapter, "tick", "Status.next_tick")
         if self.is_too_far(self.next_tick):
             mistake(f"Status.next_tick is more than {LONGEST_WAIT} election timeouts away; {UNITS}")
@@ -64,7 +68,7 @@ class Ticker:
 
     def check_election_rate(self, status: Status) -> None:
         """Notices a library that has taken 0.15 seconds for 0.15 milliseconds."""
-        if status.role is Role.CANDIDATE and self.clock.now < self.first_timeout:
+        if status.role is CANDIDATE and self.clock.now < self.first_timeout:
             self.early_terms.add(status.term)
             if len(self.early_terms) > MOST_EARLY_ELECTIONS:
                 mistake(f"this server has started {len(self.early_terms)} elections within its "
@@ -101,7 +105,8 @@ class Node:
         """Runs the callback, the timers that are due, and all that follows from them."""
         asyncio._set_running_loop(self.loop)
         self.loop.call_soon(callback, context=self.context)
-        self.loop.release_timers()
+        if self.loop.timers:
+            self.loop.release_timers()
         ready, count = self.loop.ready, 0
         while ready and not self.has_ended and self.clock.now >= self.stalled_until:
             self.clock.readings = 0
@@ -116,7 +121,7 @@ class Node:
             if ready and self.reported and not self.has_ended:
                 self.report(self.invoker.status())
                 self.stall_by_chance()
-        if not ready:
+        if not ready and self.loop.ended:
             self.loop.check_ended_tasks()
         self.finish_answer()
 
@@ -143,11 +148,12 @@ class Node:
             wake_us = 0 if wake == math.inf else self.clock.just_after(wake)
             self.reported = encode_status(status, self.start._ids, self.clock, wake_us)
             self.ticker.check_election_rate(status)
-            self.check_applying(status)
+            if self.awaits_first_apply:
+                self.check_applying(status)
         pipe.write(b"D", self.reported)
 
     def check_applying(self, status: Status) -> None:
-        if self.awaits_first_apply and not self.start.disk.snapshot:
+        if status.applied_index and not self.start.disk.snapshot:
             applied = self.start.disk.entries(stop=status.applied_index + 1)
             if any(entry.kind is EntryKind.COMMAND for entry in applied):
                 mistake("Status.applied_index covers a command that apply() hasn't got; call "
@@ -161,7 +167,7 @@ class Node:
         if self.ticker.is_too_far(self.loop.next_timer()):
             mistake(f"the first timer is more than {LONGEST_WAIT} election timeouts away; {UNITS}",
                     self.place_of_task())
-        if defines(self.invoker.adapter, "tick") and not self.loop.tasks:
+        if self.ticker.has_tick and not self.loop.tasks:
             mistake("this status has no next_tick, so tick() is never called; set it to your "
                     "library's next deadline")
 

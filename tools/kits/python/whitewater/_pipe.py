@@ -3,10 +3,13 @@ import os
 import signal
 import struct
 from collections.abc import Callable, Iterable
+from os import fork  # the kit later forbids os.fork
 from typing import NoReturn, TypeVar
 
 T = TypeVar("T")
 pack = struct.Struct("<Q").pack
+ZERO = pack(0)  # also an empty list or text
+HEAD = struct.Struct("<Ic")  # the size of a frame, which includes its letter, and that letter
 
 
 def sized(data: bytes) -> bytes:
@@ -25,6 +28,8 @@ def counted(items: Iterable[bytes]) -> bytes:
 class Fields:
     """The fields of a frame, to be read one by one. Those that are missing are 0 or empty."""
 
+    __slots__ = ("content", "position")
+
     def __init__(self, content: bytes) -> None:
         self.content, self.position = content, 0
 
@@ -32,8 +37,15 @@ class Fields:
         self.position += 8
         return int.from_bytes(self.content[self.position - 8:self.position], "little")
 
+    def numbers(self, layout: struct.Struct) -> tuple[int, ...]:
+        """Reads several numbers at once. REQUIRES: none is missing."""
+        self.position += layout.size
+        return layout.unpack_from(self.content, self.position - layout.size)
+
     def data(self) -> bytes:
-        size = self.number()
+        return self.take(self.number())
+
+    def take(self, size: int) -> bytes:
         self.position += size
         return self.content[self.position - size:self.position]
 
@@ -49,34 +61,37 @@ class Pipe:
 
     def __init__(self) -> None:
         self.is_open = False
-        self.unread, self.answer = bytearray(), bytearray()
+        self.unread, self.answer = b"", bytearray()
         self.servers = 0  # the number of servers that have started, and not crashed
 
     def open(self) -> None:
         """Reserves standard input and output for frames, so not even code in C can use them."""
-        self.input, self.output, self.is_open = os.dup(0), open(os.dup(1), "wb"), True
+        self.input, self.output, self.is_open = os.dup(0), os.dup(1), True
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
         os.dup2(2, 1)
 
     def write(self, letter: bytes, *fields: bytes) -> None:
-        frame = letter + b"".join(fields)
-        self.answer += len(frame).to_bytes(4, "little") + frame
+        content = b"".join(fields)
+        self.answer += HEAD.pack(len(content) + 1, letter) + content
 
     def flush(self) -> None:
-        self.output.write(self.answer)
-        self.output.flush()
-        self.answer.clear()
+        while self.answer:
+            del self.answer[:os.write(self.output, self.answer)]
 
     def read(self) -> tuple[bytes, Fields]:
         """Sends the answer, and returns the next frame. Ends the process if its work is done."""
         self.flush()
         # A frame is a size of four bytes, and then that many bytes: a letter and its fields.
-        while len(self.unread) < (end := 4 + int.from_bytes(self.unread[:4], "little")):
-            if not (more := os.read(self.input, 1 << 16)):
-                os._exit(0)
-            self.unread += more
-        letter, fields = bytes(self.unread[4:5]), Fields(bytes(self.unread[5:end]))
-        del self.unread[:end]
+        unread = self.unread
+        while len(unread) < HEAD.size:
+            unread += self.receive()
+        size, letter = HEAD.unpack_from(unread)
+        if len(unread) < (end := 4 + size):
+            parts = bytearray(unread)
+            while len(parts) < end:
+                parts += self.receive()
+            unread = bytes(parts)
+        fields, self.unread = Fields(unread[HEAD.size:end]), unread[end:]
         if letter == b"B":  # a server boots
             self.servers += 1
         elif letter == b"C":  # a server crashes, which each one also does at the end of a run
@@ -89,6 +104,9 @@ class Pipe:
             os._exit(0)
         return letter, fields
 
+    def receive(self) -> bytes:
+        return os.read(self.input, 1 << 16) or os._exit(0)
+
     def fork(self) -> bool:
         """Returns True in a child for one run. The parent waits for it, and returns False.
 
@@ -96,14 +114,14 @@ class Pipe:
         then send other bytes in a search than in its replay.
         """
         from_child, to_parent = os.pipe()
-        if (child := os.fork()) == 0:
+        if (child := fork()) == 0:
             os.close(from_child)
             self.parent = open(to_parent, "wb")
             return True
         os.close(to_parent)
         with open(from_child, "rb") as rest:
             has_finished = rest.read(1) == b"C"
-            self.unread, self.servers = bytearray(rest.read()), 0
+            self.unread, self.servers = rest.read(), 0
         if (code := os.waitstatus_to_exitcode(os.waitpid(child, 0)[1])) < 0:
             signal.raise_signal(-code)
         if not has_finished:

@@ -32,6 +32,7 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
     hello = encode_hello(checked.instance("the second argument of serve()", raft, Raft))
     check_methods(adapter, raft)
     refuse_modules_of_change()
+    _guards.install_for_runs()
     gc.disable()  # a finalizer of one server must not run while another one does
     gc.freeze()
     while True:
@@ -72,7 +73,6 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     """Serves one run in a child process. `fields` are those of the frame that starts its first
     server. Never returns: pipe.read() ends the process once no server is left.
     """
-    _guards.install_for_run()
     # Crashed servers are never removed, because freeing one would run its tasks' `finally` blocks.
     nodes: dict[int, Node] = {}
     letter = b"B"
@@ -80,7 +80,7 @@ def serve_run(adapter: type[Server], raft: Raft, fields: Fields) -> None:
     while True:
         watchdog.event += 1
         if letter == b"E":  # an event
-            step(nodes[fields.number()], fields)
+            step(nodes, fields)
         elif letter == b"B":  # a server boots
             handle = fields.number()
             node = nodes[handle] = Node(adapter, raft, fields)

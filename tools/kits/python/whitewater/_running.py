@@ -9,8 +9,12 @@ def switch_to(new: Node | None) -> None:
     global node
     node = new
     _disk.writable = new.start.disk if new else None
-    _mistakes.last_method = (lambda: required().invoker.last_method) if new else None
+    _mistakes.last_method = last_method if new else None
+
+
+def last_method() -> object:
+    return required().invoker.last_method
 
 
 def required() -> Node:
-    return checked.while_running(node)
+    return node or checked.while_running(node)

@@ -9,10 +9,15 @@ looks wrong. Only the role, the term, and the commit index are required:
 from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass
 from enum import Enum
+from functools import cache
 
 from . import _checked as checked
 from ._clock import YEAR_2000, Clock
-from ._pipe import counted, pack
+from ._pipe import ZERO, counted, pack
+
+SERVER_IDS = frozenset(range(1, 64))
+PROGRESS = checked.Numbers("Status.term", "Status.commit_index", "Status.applied_index",
+                           "Status.next_tick")
 
 
 class Role(Enum):
@@ -23,6 +28,9 @@ class Role(Enum):
     CANDIDATE = 3
     LEADER = 4
     LEARNER = 5
+
+
+CANDIDATE, LEADER = Role.CANDIDATE, Role.LEADER  # an Enum is slow to look up for each event
 
 
 class Change(Enum):
@@ -92,31 +100,42 @@ def checked_time(name: str, time: float) -> float:
     return time
 
 
+def encode_matches(match_index: Mapping[int, int], ids: list[int]) -> bytes:
+    if type(match_index) is not dict and not isinstance(match_index, Mapping):
+        checked.wrong("Status.match_index", match_index, "make it a dict by server ID")
+    if not SERVER_IDS.issuperset(match_index):
+        for id in match_index:
+            checked.server("a key of Status.match_index", id)
+    return match_list(len(ids)).encode(len(ids), *[match_index.get(id, 0) for id in ids])
+
+
+@cache
+def match_list(count: int) -> checked.Numbers:
+    return checked.Numbers("the number of members", *["a value of Status.match_index"] * count)
+
+
+def encode_votes(votes: Collection[int], ids: list[int]) -> bytes:
+    if isinstance(votes, (int, Mapping)):
+        checked.wrong("Status.votes", votes, "list the voters' IDs, or leave it out")
+    granted = [checked.server("one of Status.votes", id) for id in votes]
+    return counted(pack(pack(id) in granted) for id in ids)
+
+
 def encode_status(status: Status, ids: list[int], clock: Clock, wake_us: int) -> bytes:
     """Encodes a status for Whitewater. `ids` are the initial members."""
-    members, matches, votes, lease_end = [], [], [], 0
+    members = matches = votes = lease_end = ZERO
     if status.members is not None:
-        members = encode_members("Status.members", status.members)
+        members = counted(encode_members("Status.members", status.members))
         ids = list(status.members)
-    if status.role is Role.LEADER and status.match_index is not None:
-        if not isinstance(status.match_index, Mapping):
-            checked.wrong("Status.match_index", status.match_index, "make it a dict by server ID")
-        for id in status.match_index:
-            checked.server("a key of Status.match_index", id)
-        matches = [checked.number("a value of Status.match_index", status.match_index.get(id, 0))
-                   for id in ids]
-    if status.role is Role.CANDIDATE and status.votes is not None:
-        if isinstance(status.votes, (int, Mapping)):
-            checked.wrong("Status.votes", status.votes, "list the voters' IDs, or leave it out")
-        granted = [checked.server("one of Status.votes", id) for id in status.votes]
-        votes = [pack(pack(id) in granted) for id in ids]
+    if status.role is LEADER and status.match_index is not None:
+        matches = encode_matches(status.match_index, ids)
+    if status.role is CANDIDATE and status.votes is not None:
+        votes = encode_votes(status.votes, ids)
     if status.lease_end:
-        lease_end = clock.microseconds(checked_time("Status.lease_end", status.lease_end))
-    return b"".join([
+        lease_end = pack(clock.microseconds(checked_time("Status.lease_end", status.lease_end)))
+    return b"".join((
         checked.constant("Status.role", status.role, Role),
         checked.server_or_none("Status.leader", status.leader),
-        checked.number("Status.term", status.term),
-        checked.number("Status.commit_index", status.commit_index),
-        checked.number("Status.applied_index", status.applied_index),
-        pack(wake_us), counted(matches), counted(votes), counted(members), pack(lease_end),
-        checked.number("Status.members_index", status.members_index)])
+        PROGRESS.encode(status.term, status.commit_index, status.applied_index, wake_us),
+        matches, votes, members, lease_end,
+        checked.number("Status.members_index", status.members_index)))
