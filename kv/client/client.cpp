@@ -7,6 +7,7 @@
 #include "kv/store/transaction_requests.hpp"
 #include "raft/interface/consensus.hpp"
 #include "sim/base/check.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::kv {
 
@@ -33,7 +34,8 @@ std::string describe(OperationKind kind, const OperationResult& result) {
     const std::string& value = *result.response.value;
     for (const char* outcome : {"ok", "none", "failed", "refused", "timeout"})
         if (value == outcome) return '"' + value + '"';
-    return value;
+    constexpr std::size_t longest = 1'000;  // a scenario's comment quotes the sentence
+    return value.size() <= longest ? value : std::string(utf8_prefix(value, longest)) + "...";
 }
 
 Client::Client(sim::Machine& machine, ClientListener& listener, ClientSettings settings)

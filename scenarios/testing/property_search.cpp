@@ -64,15 +64,21 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
     return {};
 }
 
+std::string tested_raft_line() {
+    const std::string& raft = testing::run_options().raft;
+    return fmt::format("  tested: {}\n", raft.empty() ? "Whitewater's own Raft" : printable(raft));
+}
+
 // Returns the lines about known failures, so a plain pass has none. With WHITEWATER_VERBOSE=1, or
-// if no run has passed, it adds the other exemptions, the checks that ran, and advice.
+// if no run has passed, it adds the Raft, the other exemptions, the checks that ran, and advice.
 std::string remarks_on(scenarios::Tally runs) {
     const auto seed_of = [](scenarios::RunId run) { return fmt::format("seed {}", run.seed); };
     const std::string of_all_runs =
         exemption_lines(judge_vacuity(runs, testing::run_options().known).exemptions);
     const char* const verbose = std::getenv("WHITEWATER_VERBOSE");
     if ((verbose != nullptr && std::string_view(verbose) == "1") || have_all_ended(runs))
-        return exemption_counts(runs, seed_of) + of_all_runs + coverage_and_advice(runs, seed_of);
+        return tested_raft_line() + exemption_counts(runs, seed_of) + of_all_runs +
+               coverage_and_advice(runs, seed_of);
     std::erase_if(runs.exemptions, [](const auto& keyed) {
         return !keyed.first.starts_with("known.") && !keyed.first.starts_with("kept.");
     });
@@ -192,10 +198,13 @@ class PropertySearch::State {
         const std::string& test = searches_.test.name;
         if (const auto folder = testing::folder_to_replay()) {
             const std::string name = folder->filename();
-            if (name == "failure_of_" + shared_.name)
+            if (name == "failure_of_" + shared_.name || !std::filesystem::is_directory(*folder))
                 return replay(scenarios::FailureFolder(*folder));
             const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
             if (name == first || name.starts_with(first + ".")) return Objection{};
+            return shared_.about_test(
+                Objection::Kind::skip,
+                "no case has run, because WHITEWATER_REPLAY names no folder called " + first);
         }
         if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
         if (test_.wanted_case.starts_with(test + "#")) return Objection{};

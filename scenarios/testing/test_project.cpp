@@ -42,7 +42,9 @@ bool is_drawn_as_usual(const scenarios::Scenario& scenario, const TestProject& p
 }  // namespace
 
 std::string file_of_project() {
-    if (const char* given = std::getenv("WHITEWATER_PROJECT")) return given;
+    if (const char* given = std::getenv("WHITEWATER_PROJECT"))
+        return std::filesystem::is_directory(given) ? std::string(given) + "/whitewater.toml"
+                                                    : given;
     return scenarios::find_project().value_or(project_of_sources());
 }
 

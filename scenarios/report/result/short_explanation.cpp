@@ -181,6 +181,7 @@ std::string summary_opening(const Finding& finding) {
     // A wrong answer quotes keys and values, whose punctuation is no place to cut.
     if (!finding.summary.empty()) return cut_at_word(printable(finding.summary), 6 * line_width);
     std::string text = printable(finding.sentence.substr(0, finding.sentence.find('\n')));
+    if (finding.name == "application") return cut_at_word(text, 10 * line_width);  // likewise
     text = text.substr(0, start_of_states(text));
     for (const std::size_t room : {2 * line_width, 3 * line_width}) {
         if (text.size() <= room) return text;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <utility>
@@ -46,7 +47,7 @@ struct Contestant {
 
 // Returns the digest from just before the byte in which it differs from the other one.
 std::string where_different(std::string_view digest, std::string_view other) {
-    constexpr std::size_t context = 60;
+    constexpr std::size_t context = 30;
     const auto same = static_cast<std::size_t>(
         std::mismatch(digest.begin(), digest.end(), other.begin(), other.end()).first -
         digest.begin());
@@ -85,7 +86,8 @@ void require_equal(const Aftereffect& wanted, const Aftereffect& found,
 
 class Referee {
   public:
-    explicit Referee(const UserCode& code) : code_(code), reference_(code), used_twin_(code) {
+    explicit Referee(const UserCode& code)
+        : code_(code), reference_(code), used_twins_{UserMachine(code), UserMachine(code)} {
         latest_.digest = reference_.digest();
         kept_.emplace(0, kept_form(latest_));
         if (code.options.model)
@@ -120,8 +122,9 @@ class Referee {
         };
         UserMachine new_twin(code_);
         try_twin(new_twin, "a new object", restored_when_new);
-        // It misses every other call, so its own state is older than the snapshot.
-        if (kept_.size() % 2 == 0) try_twin(used_twin_, "a used object", restored_when_used);
+        // These take turns. So each has missed the previous call, and must forget what that
+        // removed.
+        try_twin(used_twins_[kept_.size() % 2], "a used object", restored_when_used);
     }
 
     void judge_restore(CallsHash calls, std::string digest, const Contestant& server) const {
@@ -142,7 +145,7 @@ class Referee {
 
     UserCode code_;
     UserMachine reference_;
-    UserMachine used_twin_;
+    std::array<UserMachine, 2> used_twins_;
     std::unique_ptr<ReferenceModel> model_;  // may be null
     CallsHash calls_ = 0;                    // of the reference
     Aftereffect latest_;                     // likewise

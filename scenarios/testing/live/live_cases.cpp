@@ -15,17 +15,16 @@ namespace whitewater::test::detail {
 
 namespace {
 
-// Returns "Bank" for a my::Bank. If none can be made, the first case will say why.
+// Returns "Bank" for make<my::Bank>(). It makes no object, because a constructor may crash.
 std::string class_name_in(const UserCode& code) {
-    try {
-        const UserMachine machine(code);
-        const StateMachine& object = machine.object();
-        const std::unique_ptr<char, void (*)(void*)> name(
-            abi::__cxa_demangle(typeid(object).name(), nullptr, nullptr, nullptr), std::free);
-        return scenarios::function_in(name.get());
-    } catch (const raft::ConsensusFailure&) {
-        return "StateMachine";
-    }
+    const char* const symbol = code.options.state_machine.target_type().name();
+    const std::unique_ptr<char, void (*)(void*)> function(
+        abi::__cxa_demangle(symbol, nullptr, nullptr, nullptr), std::free);
+    constexpr std::string_view maker = "test::make<";
+    std::string_view type = function == nullptr ? "" : function.get();
+    if (type.find(maker) == std::string_view::npos) return "StateMachine";
+    type.remove_prefix(type.find(maker) + maker.size());
+    return scenarios::function_in(type.substr(0, type.find_first_of("<,>")));
 }
 
 class LiveCases final : public CaseSource {

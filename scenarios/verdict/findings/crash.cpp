@@ -278,6 +278,7 @@ std::string function_in(std::string_view signature) {
         signature = after(signature, anonymous);
     std::string_view name = before(signature, "(");
     if (name.ends_with('>')) name = before(name, "<");
+    name = before(name, "[abi:");
     return std::string(name.substr(name.find_last_of(": *&") + 1));
 }
 

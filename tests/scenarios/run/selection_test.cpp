@@ -118,6 +118,15 @@ TEST(Selection, FailsIfThereAreTooFewToChooseFrom) {
               "no 2 of followers at 1.000s, with 'crash n1 n2' (line 3, since 1.000s) in force");
 }
 
+TEST(FaultsInForce, SayThatAHoldSparesEarlierMessages) {
+    const RunResult result = play(
+        "nodes 3\nnetwork latency 20ms\nelect n1\nawait converged within 5s\n"
+        "c1 put door open via n1\nawait log of n1 holds open within 1s\n"
+        "hold append_entries from n1 to n2\nwait 80ms\nexpect log of n2 lacks open\n");
+    EXPECT_PRED_FORMAT2(::testing::IsSubstring, "it spares messages that were already sent",
+                        complaint(result));
+}
+
 TEST(Selection, ABridgeConnectsTwoHalves) {
     const auto faults = faults_of("wait 1s\nbridge n3\nwait 1s\n");
     ASSERT_EQ(faults.size(), 1U);

@@ -42,7 +42,9 @@ class OutputOfTests : public ::testing::Test {
 TEST_F(OutputOfTests, IsEmptyForAPassUnlessItIsVerbose) {
     EXPECT_EQ(output_of(rc::gen::just(calm)), "");
     ::setenv("WHITEWATER_VERBOSE", "1", 1);
-    EXPECT_PRED_FORMAT2(IsSubstring, "exempt in ", output_of(rc::gen::just(calm)));
+    const std::string output = output_of(rc::gen::just(calm));
+    EXPECT_PRED_FORMAT2(IsSubstring, "exempt in ", output);
+    EXPECT_PRED_FORMAT2(IsSubstring, "tested: Whitewater's own Raft", output);
 }
 
 TEST_F(OutputOfTests, NamesAKnownFailureAmongPasses) {

@@ -7,6 +7,7 @@
 #include <filesystem>
 
 #include "scenarios/report/markdown/common_name.hpp"
+#include "scenarios/run/missing_features.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/project/keep/describe_bug.hpp"
@@ -139,9 +140,12 @@ std::vector<Diagnostic> keep_failure(const scenarios::Project& project,
                                      const KeepRequest& request) {
     const Result<KeptExample> example = scenarios::read_example(request.folder);
     if (!example) return example.errors();
-    // Such a property is code in the user's unit test, which `whitewater test` doesn't run.
+    // A property or a state machine is code in the user's unit test, which `whitewater test`
+    // doesn't run.
     if (const Result<SavedVerdict> saved = read_verdict(FailureFolder(request.folder)))
         if (const auto error = error_for_property(saved.value(), request.folder)) return {*error};
+    for (const scenarios::Scenario& form : example.value().forms)
+        if (form.setup.application) return scenarios::missing_features(form);
     if (example.value().raft.empty() && !raft_of(project).is_empty())
         return {
             about(request.folder,

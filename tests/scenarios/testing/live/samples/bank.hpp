@@ -24,6 +24,8 @@ struct Bank : StateMachine {
     int minted = 0;
     std::optional<std::string> richest;  // a cache, which the snapshot rightly lacks
 
+    Bank() { assert(!has_bug("cannot_start")); }
+
     std::string apply(std::string_view command) override {
         std::istringstream words{std::string(command)};
         std::string verb, name, other;
