@@ -238,7 +238,7 @@ void Cluster::on_read_served(NodeId node, OperationId op, raft::Index applied) {
 }
 
 void Cluster::on_read_index(const raft::ServedRead& read) {
-    if (world_.recorder().is_tracing()) {
+    if (world_.recorder().wants_contents()) {
         sim::DetailList details;
         details.add(TraceDetail::read_index, read.index.value)
             .add(TraceDetail::acknowledged, read.acknowledged.value);

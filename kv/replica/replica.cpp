@@ -247,7 +247,7 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
         listener_.on_observation(promise);
     }
     const std::string_view words = as_text(bytes.last(message.text_size));
-    if (machine_.is_tracing()) {
+    if (machine_.wants_contents()) {
         fill_details(message, content_);
         label.content = &content_;
         if (!words.empty()) label.words = &words;

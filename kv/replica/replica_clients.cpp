@@ -252,7 +252,7 @@ void Replica::answer(NodeId client, const Reply& reply, OperationKind kind) {
     label.confirms_write = reply.status == ReplyStatus::done && kind != OperationKind::get;
     const bool is_taken = reply.status == ReplyStatus::done || reply.status == ReplyStatus::opened;
     label.answer = is_taken ? ReplyAnswer::accepted : ReplyAnswer::rejected;
-    if (machine_.is_tracing()) {
+    if (machine_.wants_contents()) {
         fill_details(reply, content_);
         label.content = &content_;
     }

@@ -26,6 +26,7 @@ class RunMeter final : public sim::Sink {
     // Returns a factory whose servers show the administrator's requests to this meter.
     kv::ConsensusFactory watching(kv::ConsensusFactory factory);
 
+    Depth depth() const override { return Depth::contents; }
     void on_record(const sim::Record& event, std::string_view text) override;
     void on_details(sim::Details details) override;
     void on_fact(const sim::Fact&) override {}

@@ -99,7 +99,7 @@ class Machine {
     virtual Seq record(Record record, std::string_view text) = 0;
 
     // Returns false if nobody reads the events, so that a message needs no content.
-    virtual bool is_tracing() const { return false; }
+    virtual bool wants_contents() const { return false; }
 
     // Returns true if the process crashed during the current call ("crash n1 before write #3").
     // Its remaining actions in this call have no effect.

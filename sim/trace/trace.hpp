@@ -203,7 +203,16 @@ struct Fact {
 // Receives all events and facts. Without a sink, the recorder only computes the fingerprint.
 class Sink {
   public:
+    // How much a sink reads, so that nobody computes the rest. Each value includes those before it.
+    enum class Depth : std::uint8_t {
+        nothing,
+        events,
+        contents,    // the details of messages and reads
+        everything,  // facts, and the words that describe a fault or a file
+    };
+
     virtual ~Sink() = default;
+    virtual Depth depth() const { return Depth::everything; }
     virtual void on_record(const Record& record, std::string_view text) = 0;
     // Follows on_record() if the event has details, and precedes its facts.
     virtual void on_details(Details /*of_last_record*/) {}
@@ -212,14 +221,22 @@ class Sink {
     virtual void on_remark(Seq /*last*/, std::string_view /*text*/) {}
 };
 
+inline Sink::Depth depth_of(const Sink* sink) {
+    return sink == nullptr ? Sink::Depth::nothing : sink->depth();
+}
+
 struct Schema;
 
 // Numbers the events, adds them to the run's fingerprint, and passes them to the sink.
 class Recorder {
   public:
     // Sends all further events to `sink`, which may be null and must outlive the recorder.
-    void attach(Sink* sink) { sink_ = sink; }
-    bool is_tracing() const { return sink_ != nullptr; }
+    void attach(Sink* sink) {
+        sink_ = sink;
+        depth_ = depth_of(sink);
+    }
+    bool wants_contents() const { return depth_ >= Sink::Depth::contents; }
+    bool is_tracing() const { return depth_ == Sink::Depth::everything; }
 
     // Records an event and returns its number. `text` is data, such as a value, and part of the
     // fingerprint. The record is changed in place because the wide loads of a copy would have to
@@ -262,11 +279,10 @@ class Recorder {
         return true;
     }
 
-    // Records a state change if there is a sink. Facts follow from the events, so they aren't part
+    // Records a state change if is_tracing(). Facts follow from the events, so they aren't part
     // of the fingerprint.
     void fact(NodeId entity, std::uint8_t field, std::uint64_t before, std::uint64_t after) {
-        if (sink_ != nullptr && before != after)
-            sink_->on_fact({last_, entity, field, before, after});
+        if (is_tracing() && before != after) sink_->on_fact({last_, entity, field, before, after});
     }
 
     // Removes the details that no event had from the schema, and the words of `lists` that no
@@ -283,11 +299,12 @@ class Recorder {
     void fold(const Record& record, std::string_view text);
     void pass_on(const Record& record, std::string_view text) {
         without_text_ = text.empty() ? record.node : nobody;
-        used_labels_.insert({record.kind, record.label});
+        if (is_tracing()) used_labels_.insert({record.kind, record.label});
         sink_->on_record(record, text);
     }
 
     Sink* sink_ = nullptr;
+    Sink::Depth depth_{};
     NodeId without_text_;  // the node of the last event, if that has no text
     Seq last_ = 0;
     std::uint64_t fingerprint_ = 0;
@@ -300,6 +317,7 @@ struct Timeline {
     Recorder recorder;
     Time now;
     Seq cause = 0;
+    std::uint64_t steps = 0;  // the events that the world has executed
 
     Seq record(Record&& event, std::string_view text = {}) {
         event.time = now;

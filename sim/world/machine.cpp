@@ -268,8 +268,8 @@ Seq SimulatedMachine::record(Record record, std::string_view text) {
     return s.record(std::move(record), text);
 }
 
-bool SimulatedMachine::is_tracing() const {
-    return world_.recorder().is_tracing();
+bool SimulatedMachine::wants_contents() const {
+    return world_.recorder().wants_contents();
 }
 
 bool SimulatedMachine::remark(std::string_view lines) {

@@ -13,21 +13,10 @@ World::State::State(World& its_world, const WorldSettings& its_settings)
       settings(its_settings),
       network(its_settings.seed, its_settings.network, its_settings.message_kinds) {}
 
-World::World(const WorldSettings& settings) : state_(std::make_unique<State>(*this, settings)) {}
+World::World(const WorldSettings& settings)
+    : state_(std::make_unique<State>(*this, settings)), timeline_(*state_) {}
 
 World::~World() = default;
-
-Timeline& World::timeline() {
-    return *state_;
-}
-
-Recorder& World::recorder() {
-    return state_->recorder;
-}
-
-Time World::now() const {
-    return state_->now;
-}
 
 // -- Machines -------------------------------------------------------------------------------------
 
@@ -117,10 +106,6 @@ void World::advance_to(Time t) {
     CHECK(now() <= t && t <= next_event(), "time cannot go from {} to {}", to_text(now()),
           to_text(t));
     state_->now = t;
-}
-
-std::uint64_t World::steps() const {
-    return state_->steps;
 }
 
 std::size_t World::messages_in_flight() const {

@@ -73,9 +73,9 @@ class World {
     ~World();
     World(const World&) = delete;
 
-    Timeline& timeline();
-    Recorder& recorder();
-    Time now() const;
+    Timeline& timeline() { return timeline_; }
+    Recorder& recorder() { return timeline_.recorder; }
+    Time now() const { return timeline_.now; }
 
     // -- Machines ---------------------------------------------------------------------------------
     // Adds a machine and starts its program now. Its disk already holds `files`, by number. Clock
@@ -109,8 +109,8 @@ class World {
     void step();
     // Moves time forward to `t` without an event. REQUIRES: now() <= t <= next_event().
     void advance_to(Time t);
-    std::uint64_t steps() const;             // the number of executed events
-    std::size_t messages_in_flight() const;  // includes copies and held messages
+    std::uint64_t steps() const { return timeline_.steps; }  // the number of executed events
+    std::size_t messages_in_flight() const;                  // includes copies and held messages
     // Returns the event at which the message that was delivered last had been sent.
     Seq sending_of_delivery() const;
 
@@ -181,6 +181,7 @@ class World {
     friend class SimulatedMachine;
     struct State;
     std::unique_ptr<State> state_;
+    Timeline& timeline_;  // the part of the state that callers read after each event
 };
 
 }  // namespace whitewater::sim

@@ -79,7 +79,7 @@ class SimulatedMachine final : public Machine {
     Bytes read(std::uint8_t file) const override;
     void halt() override;
     Seq record(Record record, std::string_view text) override;
-    bool is_tracing() const override;
+    bool wants_contents() const override;
     bool is_dying() const override;
     bool remark(std::string_view lines) override;
     Duration apply_delay() override;
@@ -350,7 +350,6 @@ struct World::State : Timeline {
     std::array<std::unique_ptr<Host>, max_addresses> hosts;
     NodeSet machines;
 
-    std::uint64_t steps = 0;
     Host* running = nullptr;                        // the machine whose process is in a call
     std::vector<std::unique_ptr<Process>> crashed;  // processes to destroy
 

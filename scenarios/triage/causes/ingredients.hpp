@@ -5,6 +5,7 @@
 // gets in all three cases is one.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -62,6 +63,7 @@ class EventKeeper final : public sim::Sink {
     // Passes all events on to `next`, unless that is null.
     explicit EventKeeper(sim::Sink* next) : next_(next) { trace_.records.reserve(usual_events); }
 
+    Depth depth() const override { return std::max(Depth::events, depth_of(next_)); }
     void on_record(const sim::Record& event, std::string_view text) override {
         if (!is_full()) trace_.records.push_back(event);
         if (!is_full() && has_kind(event, kv::TraceKind::requested))

@@ -65,7 +65,7 @@ class RealMachine final : public sim::Machine {
     std::uint64_t incarnation() const override { return incarnation_; }
     LocalTime now() const override { return steady_now(); }
     void set_timer(LocalTime deadline) override;
-    bool is_tracing() const override { return host_.tracer.is_tracing(); }
+    bool wants_contents() const override { return host_.tracer.is_tracing(); }
     sim::Seq send(NodeId to, const sim::MessageLabel& label, ByteView bytes) override;
     sim::WriteResult write(std::uint8_t file, std::uint64_t offset, ByteView bytes) override;
     void sync(std::uint8_t file, sim::Ticket ticket) override;

@@ -41,6 +41,7 @@ class FeatureUseSink final : public sim::Sink {
   public:
     explicit FeatureUseSink(sim::Sink* next) : next_(next) {}
 
+    Depth depth() const override { return std::max(Depth::events, depth_of(next_)); }
     void on_record(const sim::Record& event, std::string_view text) override {
         using enum kv::TraceKind;
         const auto kind = static_cast<kv::TraceKind>(event.kind);
@@ -67,7 +68,7 @@ class FeatureUseSink final : public sim::Sink {
     }
 
     // Returns the features that worked, by their names in RunFigures::worked.
-    const std::set<std::string>& worked() const { return exercised_; }
+    std::set<std::string> worked() const { return {exercised_.begin(), exercised_.end()}; }
 
   private:
     void note_role(const sim::Record& event) {
@@ -88,7 +89,7 @@ class FeatureUseSink final : public sim::Sink {
     }
 
     sim::Sink* next_;
-    std::set<std::string> exercised_;
+    std::set<std::string_view> exercised_;
     NodeSet leaders_;
     NodeId transfer_target_ = nobody;   // the target of the leadership transfer in progress
     bool is_at_member_change_ = false;  // the last event is a committed change of the members

@@ -80,16 +80,16 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
     if (task.is_recorded && !task.is_twice) options.recording = &recording.emplace();
     std::optional<scenarios::CallTap> tap;
     if (task.on_call) tap.emplace(options, task.on_call);
-    scenarios::EventKeeper keeper(options.recording);
-    if (task.wants_ingredients) options.recording = &keeper;
+    std::optional<scenarios::EventKeeper> keeper;
+    if (task.wants_ingredients) options.recording = &keeper.emplace(options.recording);
     std::optional<SituationMeter> meter;
     if (task.counts_situations)
         options.recording = &meter.emplace(scenario.setup, options.recording);
     ScenarioAnswer answer{run_scenario(scenario, options, runner)};
     if (meter) answer.situations = meter->situations();
-    if (task.wants_ingredients && !answer.result.findings.empty())
+    if (keeper && !answer.result.findings.empty())
         answer.ingredients =
-            ingredients_of(answer.result, keeper.trace(), scenario.setup, options.guest);
+            ingredients_of(answer.result, keeper->trace(), scenario.setup, options.guest);
     if (!task.is_recorded) return answer;
     trace.version = WHITEWATER_VERSION;
     answer.trace = recording.has_value() ? recording->file(trace) : to_binary(trace);
@@ -98,13 +98,23 @@ ScenarioAnswer answer_using(RunFunction runner, const Scenario& scenario, const 
 
 }  // namespace
 
+// Nearly all runs of our own Raft pass, and all are deterministic. So they keep no events, and one
+// that fails is repeated for its ingredients. A library fails too often for that, and may not fail
+// again.
+//
 // The audit, which checks each step of our own Raft, makes run() simulate twice if events go to a
-// listener, because it can't take events back. A search listens to every run, and that would double
-// its cost. So a search first tries a single pass, and starts over only if the audit finds
-// something.
+// listener, because it can't take events back. So a search first tries a single pass, and starts
+// over only if the audit finds something.
 ScenarioAnswer simulate(const Scenario& scenario, const ScenarioTask& task,
                         const programs::Assignment& assignment) {
     if (task.is_twice) return answer_using(scenarios::run_twice, scenario, task, assignment);
+    if (task.wants_ingredients && !task.is_recorded && task.options.raft.empty()) {
+        ScenarioTask quick = task;
+        quick.wants_ingredients = false;
+        ScenarioAnswer answer =
+            answer_using(scenarios::run_to_first_stop, scenario, quick, assignment);
+        if (answer.result.findings.empty() || was_interrupted(answer.result)) return answer;
+    }
     if (task.wants_ingredients && !task.is_recorded) {
         ScenarioAnswer answer =
             answer_using(scenarios::run_to_first_stop, scenario, task, assignment);
