@@ -22,9 +22,10 @@ const SettingRows& setting_rows() {
 }
 
 bool is_changed(const SettingRow& row) {
-    const SettingRow& usual =
-        *std::find_if(setting_rows().begin(), setting_rows().end(),
-                      [&row](const SettingRow& other) { return other.words == row.words; });
+    const SettingRow& usual = *std::find_if(
+        setting_rows().begin(), setting_rows().end(), [&row](const SettingRow& other) {
+            return other.setting == row.setting && other.words == row.words;
+        });
     return std::visit(
         [&usual](auto* value) { return *value != *std::get<decltype(value)>(usual.field); },
         row.field);

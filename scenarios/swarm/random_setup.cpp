@@ -90,7 +90,7 @@ class SetupDraw {
     }
 
     void draw_rows(Among among, const Draws& draws) {
-        for (const SettingRow& row : setting_rows(setup_)) {
+        for (const SettingRow& row : rows_) {
             const SettingRow::Draw& draw = row.uses.swarm;
             if (draw.one_in == 0 || draw.among != among || is_fixed(row.setting)) continue;
             const std::string_view last_word = row.part().empty() ? row.words : row.part();
@@ -268,6 +268,7 @@ class SetupDraw {
     Draws draws_;
     const Swarm& swarm_;
     Setup setup_;
+    SettingRows rows_ = setting_rows(setup_);
 };
 
 }  // namespace

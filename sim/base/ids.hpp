@@ -56,19 +56,13 @@ class NodeSet {
         (set.insert(ids), ...);
         return set;
     }
-    // Returns the nodes n1..n`count`.
+    // Returns the nodes n1..n`count`, as far as there can be any.
     static constexpr NodeSet first(std::uint32_t count) {
-        NodeSet set;
-        for (std::uint32_t i = 1; i <= count; ++i) set.insert(node(i));
-        return set;
+        return {(std::uint64_t{2} << (count < max_nodes ? count : max_nodes)) - 2, 0};
     }
 
     // Convert from and to a word in which bit 3 stands for n3. It has no room for clients.
-    static constexpr NodeSet from_bits(std::uint64_t bits) {
-        NodeSet set;
-        set.words_[0] = bits;
-        return set;
-    }
+    static constexpr NodeSet from_bits(std::uint64_t bits) { return {bits, 0}; }
     constexpr std::uint64_t bits() const { return words_[0]; }
 
     constexpr void insert(NodeId id) { words_[id.value >> 6] |= bit(id); }
@@ -76,7 +70,8 @@ class NodeSet {
     constexpr bool contains(NodeId id) const { return (words_[id.value >> 6] & bit(id)) != 0; }
     constexpr bool is_empty() const { return (words_[0] | words_[1]) == 0; }
     constexpr std::uint32_t size() const {
-        return static_cast<std::uint32_t>(std::popcount(words_[0]) + std::popcount(words_[1]));
+        const int clients = words_[1] == 0 ? 0 : std::popcount(words_[1]);
+        return static_cast<std::uint32_t>(std::popcount(words_[0]) + clients);
     }
     // Returns the smallest member, or nobody if the set is empty.
     constexpr NodeId lowest() const {
@@ -86,53 +81,48 @@ class NodeSet {
         return nobody;
     }
 
-    friend constexpr NodeSet operator|(NodeSet a, NodeSet b) { return a.combine(b, Op::either); }
-    friend constexpr NodeSet operator&(NodeSet a, NodeSet b) { return a.combine(b, Op::both); }
-    friend constexpr NodeSet operator-(NodeSet a, NodeSet b) { return a.combine(b, Op::without); }
+    friend constexpr NodeSet operator|(NodeSet a, NodeSet b) {
+        return {a.words_[0] | b.words_[0], a.words_[1] | b.words_[1]};
+    }
+    friend constexpr NodeSet operator&(NodeSet a, NodeSet b) {
+        return {a.words_[0] & b.words_[0], a.words_[1] & b.words_[1]};
+    }
+    friend constexpr NodeSet operator-(NodeSet a, NodeSet b) {
+        return {a.words_[0] & ~b.words_[0], a.words_[1] & ~b.words_[1]};
+    }
     friend constexpr auto operator<=>(const NodeSet&, const NodeSet&) = default;
 
+    // Runs loop over these sets after each event. With less than -O2, a std::array here would make
+    // each turn call memcmp.
     class Iterator {
       public:
-        constexpr explicit Iterator(NodeSet rest);
-        constexpr NodeId operator*() const;
-        constexpr Iterator& operator++();
-        constexpr bool operator!=(const Iterator& other) const;
+        constexpr Iterator(std::uint64_t low, std::uint64_t high) : low_(low), high_(high) {}
+        [[gnu::always_inline]] constexpr NodeId operator*() const {
+            const int number = low_ != 0 ? __builtin_ctzll(low_) : 64 + __builtin_ctzll(high_);
+            return NodeId{static_cast<std::uint32_t>(number)};
+        }
+        [[gnu::always_inline]] constexpr Iterator& operator++() {
+            if (low_ == 0) high_ &= high_ - 1;
+            low_ &= low_ - 1;
+            return *this;
+        }
+        constexpr bool operator!=(const Iterator& other) const {
+            return ((low_ ^ other.low_) | (high_ ^ other.high_)) != 0;
+        }
 
       private:
-        std::array<std::uint64_t, 2> rest_{};
+        std::uint64_t low_;
+        std::uint64_t high_;
     };
-    constexpr Iterator begin() const { return Iterator(*this); }
-    constexpr Iterator end() const { return Iterator(NodeSet{}); }
+    constexpr Iterator begin() const { return {words_[0], words_[1]}; }
+    constexpr Iterator end() const { return {0, 0}; }
 
   private:
-    enum class Op { either, both, without };
+    constexpr NodeSet(std::uint64_t low, std::uint64_t high) : words_{low, high} {}
     static constexpr std::uint64_t bit(NodeId id) { return std::uint64_t{1} << (id.value & 63); }
-    constexpr NodeSet combine(NodeSet other, Op op) const {
-        NodeSet result;
-        for (std::size_t i = 0; i < words_.size(); ++i) {
-            const std::uint64_t a = words_[i];
-            const std::uint64_t b = other.words_[i];
-            result.words_[i] = op == Op::either ? (a | b) : op == Op::both ? (a & b) : (a & ~b);
-        }
-        return result;
-    }
 
-    std::array<std::uint64_t, 2> words_{};
+    std::uint64_t words_[2] = {};
 };
-
-constexpr NodeSet::Iterator::Iterator(NodeSet rest) : rest_(rest.words_) {}
-constexpr NodeId NodeSet::Iterator::operator*() const {
-    return rest_[0] != 0 ? NodeId{static_cast<std::uint32_t>(std::countr_zero(rest_[0]))}
-                         : NodeId{64 + static_cast<std::uint32_t>(std::countr_zero(rest_[1]))};
-}
-constexpr NodeSet::Iterator& NodeSet::Iterator::operator++() {
-    std::uint64_t& word = rest_[0] != 0 ? rest_[0] : rest_[1];
-    word &= word - 1;
-    return *this;
-}
-constexpr bool NodeSet::Iterator::operator!=(const Iterator& other) const {
-    return rest_ != other.rest_;
-}
 
 // Returns "n1 n2 c1", or "-" for an empty set.
 std::string names_of(NodeSet set);

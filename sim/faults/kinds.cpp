@@ -52,10 +52,12 @@ DiskLoses without_amounts(const DiskLoses& loss) {
 
 template <class Variant>
 const FaultRow& find_row(const Variant& fault) {
-    const FaultRow::What what =
+    const Variant plain =
         std::visit([](const auto& one) { return Variant(without_amounts(one)); }, fault);
-    const auto row = std::find_if(fault_rows.begin(), fault_rows.end(),
-                                  [&what](const FaultRow& each) { return each.what == what; });
+    const auto row = std::find_if(fault_rows.begin(), fault_rows.end(), [&](const FaultRow& each) {
+        const auto* what = std::get_if<Variant>(&each.what);
+        return what != nullptr && what->index() == plain.index() && *what == plain;
+    });
     CHECK(row != fault_rows.end(), "a fault has no row");
     return *row;
 }

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "kv/linearizability/history/final_operations.hpp"
@@ -119,6 +120,9 @@ std::size_t History::invoke(OperationId id, NodeId client, const RequestView& re
         index_of_.insert(hash, static_cast<std::uint32_t>(index));
         recent_[hash % recent_count] = {id, static_cast<std::uint32_t>(index)};
     }
+    // Doubling would write twice as much new memory as the history needs, which is a tenth of a
+    // long run. Pages that stay unused cost nothing.
+    if (index == operations_.capacity()) operations_.reserve(std::max<std::size_t>(64, index * 8));
     operations_.push_back(operation);
     open_.push_back(true);
     ++open_count_;

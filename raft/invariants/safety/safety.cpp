@@ -11,7 +11,8 @@
 namespace whitewater::raft {
 
 SafetyChecker::SafetyChecker(NodeSet voters, NodeSet learners)
-    : checkers_(std::make_unique<Checkers>(Configuration(voters, learners))) {}
+    : checkers_(std::make_unique<Checkers>(Configuration(voters, learners))),
+      findings_(&checkers_->findings()) {}
 SafetyChecker::~SafetyChecker() = default;
 SafetyChecker::SafetyChecker(SafetyChecker&&) noexcept = default;
 SafetyChecker& SafetyChecker::operator=(SafetyChecker&&) noexcept = default;
@@ -100,14 +101,6 @@ void SafetyChecker::converged(NodeSet nodes, Time now, std::uint64_t event) {
 
 void SafetyChecker::prune(Index first_kept) {
     checkers_->prune(first_kept);
-}
-
-const Findings& SafetyChecker::findings() const {
-    return checkers_->findings();
-}
-
-Findings& SafetyChecker::findings() {
-    return checkers_->findings();
 }
 
 std::string SafetyChecker::known_cause_of(Symptom symptom) const {

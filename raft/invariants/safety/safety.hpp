@@ -205,10 +205,10 @@ class SafetyChecker {
     void prune(Index first_kept);
 
     // Returns the violations found so far.
-    const Findings& findings() const;
+    const Findings& findings() const { return *findings_; }
     // The same, for adding violations of exactly_once and linearizability, which are checked
     // elsewhere.
-    Findings& findings();
+    Findings& findings() { return *findings_; }
 
     // Returns the word of Findings::ignore() whose violation explains such a failure at this
     // moment, or an empty string.
@@ -231,6 +231,7 @@ class SafetyChecker {
 
   private:
     std::unique_ptr<Checkers> checkers_;
+    Findings* findings_;  // those of the checkers; runs look at them after each event
 };
 
 }  // namespace whitewater::raft

@@ -87,7 +87,7 @@ class HintWriter {
             bind_names(phrase_of(line));
         } else if (!cursor.is("log") && !cursor.is("option")) {
             WrittenSettings written;
-            parse_setup_line(cursor, setup_, written);
+            parse_setup_line(cursor, setup_, setting_rows(setup_), written);
         }
     }
 

@@ -32,19 +32,15 @@ bool is_name(std::string_view word) {
 
 }  // namespace
 
-Cursor::Cursor(const LexedLine& line, Scope& scope) : tokens_(line.tokens), scope_(scope) {
+Cursor::Cursor(const LexedLine& line, Scope& scope)
+    : tokens_(line.tokens.data()), last_(line.tokens.size() - 1), scope_(scope) {
     if (!line.mistake.empty()) fail(line.mistake_at, line.mistake);
-}
-
-const Token& Cursor::peek(std::size_t ahead) const {
-    const std::size_t last = tokens_.size() - 1;
-    return tokens_[failed() ? last : std::min(next_ + ahead, last)];
 }
 
 bool Cursor::is(std::string_view word, std::size_t ahead) const {
     const Token& token = peek(ahead);
-    return token.kind != Token::Kind::quoted && token.kind != Token::Kind::end &&
-           token.text == word;
+    return token.text.size() == word.size() && token.kind != Token::Kind::quoted &&
+           token.kind != Token::Kind::end && token.text == word;
 }
 
 const Token& Cursor::take() {

@@ -30,7 +30,9 @@ class Cursor {
 
     Scope& scope() const { return scope_; }
 
-    const Token& peek(std::size_t ahead = 0) const;
+    const Token& peek(std::size_t ahead = 0) const {
+        return tokens_[mistake_ || next_ + ahead > last_ ? last_ : next_ + ahead];
+    }
     // Returns true if the next token is this word or symbol, without quotes.
     bool is(std::string_view word, std::size_t ahead = 0) const;
     bool at_end() const { return peek().kind == Token::Kind::end; }
@@ -129,7 +131,8 @@ class Cursor {
     // Does the same, but joins the words of a quantity with spaces: "5 ms .. 20 ms".
     std::optional<Token> take_quantity(std::string_view what);
 
-    const std::vector<Token>& tokens_;
+    const Token* tokens_;
+    std::size_t last_;  // the index of the token `end`
     Scope& scope_;
     std::size_t next_ = 0;
     std::optional<Mistake> mistake_;

@@ -50,8 +50,10 @@ bool is_setup_line(const Cursor& line);
 // The line that wrote each setting. Writing a setting twice is a mistake.
 using WrittenSettings = std::map<Setting, int>;
 // Reads a whole setup line into `setup` and returns the settings that it wrote.
-// REQUIRES: is_setup_line(line), and it isn't a `log` or an `option` line.
-std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, WrittenSettings& written);
+// REQUIRES: is_setup_line(line), it isn't a `log` or an `option` line, and `rows` point into
+// `setup`.
+std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, const SettingRows& rows,
+                                   WrittenSettings& written);
 // Reads a value into the field that `row` points to.
 void parse_value(Cursor& line, const SettingRow& row);
 

@@ -13,16 +13,21 @@ namespace {
 bool is_space(char c) {
     return c == ' ' || c == '\t';
 }
+
+// Nearly all characters are of this kind, and a search reads a scenario for each run.
+bool is_usual(char c) {
+    return (c >= 'a' && c <= 'z') || is_digit(c) || c == '.' || c == '_' || c == '%';
+}
+
 // Longer symbols come first, so that "<->" is not read as "<" and "->".
 // No scenario may contain the last three. They are symbols so that messages can name them.
 constexpr std::array<std::string_view, 12> symbols = {
     "<->", "->", "!=", "<=", ">=", "==", "=>", "<>", "|", "=", "<", ">"};
 
 std::string_view symbol_at(std::string_view text) {
-    for (const std::string_view symbol : symbols) {
-        // The first test saves a call of memcmp, which would run 12 times for each letter.
-        if (text.starts_with(symbol.front()) && text.starts_with(symbol)) return symbol;
-    }
+    if (is_usual(text.front())) return {};
+    for (const std::string_view symbol : symbols)
+        if (text.starts_with(symbol)) return symbol;
     return {};
 }
 
@@ -40,7 +45,7 @@ class LineLexer {
     LineLexer(std::string_view text, int number) : text_(text), number_(number) {}
 
     LexedLine lex() {
-        line_.tokens.reserve(8);
+        line_.tokens.reserve(12);
         skip_space();
         line_.indent = column_ - 1;
         while (at_ < text_.size() && line_.mistake.empty() && !comment_starts()) {
@@ -61,7 +66,7 @@ class LineLexer {
     }
 
     void skip_space() {
-        while (at_ < text_.size() && is_space(text_[at_])) advance(1);
+        for (; at_ < text_.size() && is_space(text_[at_]); ++at_) ++column_;
     }
 
     bool ordinal_starts() const {
@@ -111,13 +116,12 @@ class LineLexer {
         std::size_t size = known;
         int column = column_ + static_cast<int>(known);
         while (at_ + size < text_.size()) {
-            const std::string_view left = text_.substr(at_ + size);
-            // Nearly all characters are of this kind, and a search reads a scenario for each run.
-            if (is_digit(left[0]) || (left[0] >= 'a' && left[0] <= 'z')) {
+            if (is_usual(text_[at_ + size])) {
                 ++size;
                 ++column;
                 continue;
             }
+            const std::string_view left = text_.substr(at_ + size);
             if (is_space(left[0]) || left[0] == '"' || left[0] == '#') break;
             if (!symbol_at(left).empty()) break;
             const std::string_view character = left.substr(0, character_size(left));

@@ -16,6 +16,7 @@ constexpr std::size_t max_mistakes = 20;
 // Reading ends here, because a message can cost as much as reading the whole file.
 constexpr std::size_t max_counted_mistakes = 120;
 constexpr std::size_t max_message = 400;  // bytes
+constexpr std::size_t usual_steps = 256;
 constexpr std::size_t max_nested_repeats = 8;
 
 // Truncates a message. Messages quote words from the file, which can be as long as the file.
@@ -61,8 +62,11 @@ class Parser {
 
     Result<Scenario> parse() {
         int number = 0;
-        for (const std::string& text : scenario_.source.lines)
-            collect_names(lex_line(text, ++number), Collect::for_later);
+        for (const std::string& text : scenario_.source.lines) {
+            ++number;
+            if (may_define_name(text)) collect_names(lex_line(text, number), Collect::for_later);
+        }
+        scenario_.steps.reserve(std::min(scenario_.source.lines.size(), usual_steps));
         number = 0;
         for (const std::string& text : scenario_.source.lines)
             if (mistakes_.size() < max_counted_mistakes) read(lex_line(text, ++number));
@@ -86,6 +90,13 @@ class Parser {
         const bool is_free =
             !is_reserved(token.text) || token.text == "before" || token.text == "after";
         return token.kind == Token::Kind::word && is_free && read_address(token.text).letter == 0;
+    }
+
+    // Spares most lines a second pass of the lexer.
+    static bool may_define_name(std::string_view text) {
+        for (const std::string_view word : {"let ", "let\t", "as ", "as\t"})
+            if (text.find(word) != std::string_view::npos) return true;
+        return false;
     }
 
     // Returns true if a line that starts with `token` can end in "as NAME".
@@ -176,7 +187,7 @@ class Parser {
         const bool counts_clients = cursor.is("clients");
         const bool counts_machines =
             cursor.is("nodes") || cursor.is("learners") || cursor.is("spares");
-        std::set<Setting> settings = parse_setup_line(cursor, scenario_.setup, written_);
+        std::set<Setting> settings = parse_setup_line(cursor, scenario_.setup, rows_, written_);
         if (cursor.failed()) {
             if (counts_machines) machines_known_ = false;
             if (counts_clients) clients_known_ = false;
@@ -359,6 +370,7 @@ class Parser {
 
     std::function<void(Setup&)> change_;
     Scenario scenario_;
+    SettingRows rows_ = setting_rows(scenario_.setup);
     Scope scope_;
     std::vector<std::string> above_;  // comments that belong to the next line
     bool has_content_ = false;        // true after the first setup line or step

@@ -111,11 +111,12 @@ struct ValueReader {
 
 class SetupParser {
   public:
-    SetupParser(Cursor& line, Setup& setup, WrittenSettings& written)
+    SetupParser(Cursor& line, Setup& setup, const SettingRows& rows, WrittenSettings& written)
         : line_(line), setup_(setup), written_(written), first_(line.take()) {
         const std::string statement = first_.text == "closing" ? "liveness" : first_.text;
-        for (const SettingRow& row : setting_rows(setup))
-            if (row.statement() == statement) rows_.push_back(row);
+        for (const SettingRow& row : rows)
+            if (row.words.starts_with(statement) && row.statement() == statement)
+                rows_.push_back(row);
     }
 
     std::set<Setting> parse() {
@@ -220,19 +221,24 @@ Range<Ratio> parse_drifts(Cursor& line) {
 }
 
 bool is_setup_line(const Cursor& line) {
-    if (line.is("network") && (line.is("partition", 1) || line.is("split", 1))) return false;
-    // A step can start with these words, too.
-    const bool needs_part = line.is("disk") || line.is("clock");
-    // In "disk sector ...", `sector` may also be a name from `let`, which makes the line a step.
+    const auto words = setup_words();
+    const std::string_view first = line.peek().text;
+    if (std::find(words.begin(), words.end(), first) == words.end() || !line.is(first))
+        return false;
+    if (first == "network") return !line.is("partition", 1) && !line.is("split", 1);
+    if (first != "disk" && first != "clock") return true;
+    // A step can start with these two words, too. In "disk sector ...", `sector` may also be a name
+    // from `let`, which makes the line a step.
     for (const char* part : {"sector", "posix"})
-        if (line.is("disk") && line.is(part, 1)) return line.scope().find(part) == nullptr;
+        if (first == "disk" && line.is(part, 1)) return line.scope().find(part) == nullptr;
     for (const SettingRow& row : setting_rows())
-        if (line.is(row.statement()) && (!needs_part || line.is(row.part(), 1))) return true;
-    return line.is("closing");  // the old word for "liveness"
+        if (row.words.starts_with(first) && line.is(row.part(), 1)) return true;
+    return false;
 }
 
-std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, WrittenSettings& written) {
-    return SetupParser(line, setup, written).parse();
+std::set<Setting> parse_setup_line(Cursor& line, Setup& setup, const SettingRows& rows,
+                                   WrittenSettings& written) {
+    return SetupParser(line, setup, rows, written).parse();
 }
 
 }  // namespace whitewater::scenarios

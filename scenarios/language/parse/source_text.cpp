@@ -22,10 +22,17 @@ std::size_t size_of(std::string_view text) {
     }));
 }
 
+std::size_t line_size(std::string_view text) {
+    std::size_t size = 0;
+    while (size < text.size() && text[size] != '\n' && text[size] != '\r') ++size;
+    return size;
+}
+
 // Returns an error if the text exceeds a limit of scenarios.
 std::optional<Diagnostic> size_error(std::string_view text, const std::string& file) {
     if (text.size() > max_scenario_bytes)
         return about(file, "this file is larger than 16 MiB, the limit for a scenario");
+    if (text.size() <= max_size) return std::nullopt;
     if (const std::size_t size = size_of(text); size > max_size)
         return about(file, fmt::format("this file has {} bytes without its white space, but a "
                                        "scenario can have at most {}",
@@ -52,7 +59,7 @@ Result<std::vector<std::string>> split_lines(std::string_view text, const std::s
     while (!text.empty()) {
         if (lines.size() == max_lines)
             return about(file, fmt::format("a scenario can have at most {} lines", max_lines));
-        const std::size_t size = std::min(text.find_first_of("\r\n"), text.size());
+        const std::size_t size = line_size(text);
         lines.emplace_back(text.substr(0, size));
         text.remove_prefix(size);
         // A file that was converted to Windows twice has "\r\r\n".

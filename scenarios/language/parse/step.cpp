@@ -185,7 +185,7 @@ Watch parse_watch(Cursor& line, Watch::Demand demand) {
     return watch;
 }
 
-Action parse_statement(Cursor& line, const std::string& statement) {
+Action parse_statement(Cursor& line, std::string_view statement) {
     if (statement == "wait") return parse_wait(line);
     if (statement == "at") return parse_at(line);
     if (statement == "await") return parse_await(line);
@@ -244,7 +244,7 @@ Action parse_action(Cursor& line) {
         return Wait{};
     }
     if (read_address(line.peek().text).letter == 'c') return parse_client_operation(line);
-    const std::string statement = line.take().text;
+    const std::string_view statement = line.take().text;
     Action action = parse_statement(line, statement);
     if (!line.failed() && line.is("every")) {
         line.fail_here(

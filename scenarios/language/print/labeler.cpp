@@ -7,21 +7,25 @@ namespace whitewater::scenarios {
 
 namespace {
 
+// Returns the text before the last occurrence of these words. REQUIRES: a space precedes one.
+std::string text_before(std::string_view words, const std::string& text) {
+    return text.substr(0, text.rfind(words) - 1);
+}
+
 // Returns the step's text without the parts that don't change what happens.
 std::string cause_of(const Step& step) {
-    Action alone = step.action;
-    std::visit(
-        [](auto& one) {
-            if constexpr (requires { one.is_precaution; }) one.is_precaution = false;
-            if constexpr (requires { one.just_with; }) one.just_with.reset();
-            if constexpr (requires { one.condition; }) one.condition.just_with.reset();
-        },
-        alone);
-    if (auto* operation = std::get_if<ClientOperation>(&alone)) {
-        operation->outcomes.clear();
-        operation->name.clear();
+    if (const auto* operation = std::get_if<ClientOperation>(&step.action)) {
+        if (operation->outcomes.empty() && operation->name.empty()) return step.text;
+        ClientOperation alone = *operation;
+        alone.outcomes.clear();
+        alone.name.clear();
+        return print(alone);
     }
-    return alone == step.action ? step.text : print(alone);
+    const auto* fault = std::get_if<FaultStep>(&step.action);
+    const auto* load = std::get_if<Load>(&step.action);
+    if ((fault != nullptr && fault->is_precaution) || (load != nullptr && load->is_precaution))
+        return text_before(precaution, step.text);
+    return just_with(step.action) ? text_before("just with", step.text) : step.text;
 }
 
 }  // namespace
@@ -35,9 +39,8 @@ void Labeler::label(Step& step) {
     auto* chaos = std::get_if<Chaos>(&step.action);
     if (chaos == nullptr) return;
     for (ChaosClause& clause : chaos->clauses) {
-        ChaosClause alone = clause;
-        alone.is_precaution = false;
-        clause.text = print(alone);
+        clause.text = print(clause);
+        if (clause.is_precaution) clause.text = text_before(precaution, clause.text);
         clause.ordinal = clauses_with_[clause.text]++;
     }
 }

@@ -60,6 +60,7 @@ ChaosPhrase phrase_of(const ChaosClause& clause);
 std::string_view statement_of(Setting setting);
 // Returns the setup line that writes `settings`. REQUIRES: they all belong to one statement.
 Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings);
+Phrase phrase_of(const SettingRows& rows, const std::set<Setting>& settings);
 // Returns the setup line "log n1 n2 terms 1 1 4".
 Phrase log_phrase(NodeSet owners, const std::vector<std::uint64_t>& terms);
 // Prints "terms 1 1 4".

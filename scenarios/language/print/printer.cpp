@@ -109,7 +109,7 @@ class Printer {
     }
 
     void setup_line(const std::set<Setting>& settings, const Layout& layout) {
-        const Phrase phrase = phrase_of(scenario_.setup, settings);
+        const Phrase phrase = phrase_of(rows_, settings);
         if (!phrase.statement.empty()) line(aligned(phrase, 0), layout, 0);
     }
 
@@ -157,6 +157,8 @@ class Printer {
     }
 
     const Scenario& scenario_;
+    Setup values_ = scenario_.setup;
+    SettingRows rows_ = setting_rows(values_);
     std::string text_;
 };
 
@@ -230,9 +232,13 @@ std::string_view statement_of(Setting setting) {
 }
 
 Phrase phrase_of(const Setup& setup, const std::set<Setting>& settings) {
-    Phrase phrase;
     Setup values = setup;
-    for (const SettingRow& row : setting_rows(values)) {
+    return phrase_of(setting_rows(values), settings);
+}
+
+Phrase phrase_of(const SettingRows& rows, const std::set<Setting>& settings) {
+    Phrase phrase;
+    for (const SettingRow& row : rows) {
         if (!settings.contains(row.setting)) continue;
         const std::string value = std::visit(ValuePrinter{row.values.form}, row.field);
         if (value.empty()) continue;

@@ -192,7 +192,7 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
     sim::World& world = cluster_.world();
     bool is_needless = !kind;  // only `heal` and `release` have no kind
     for (const sim::Fault& planned : std::get<0>(plan)) {
-        std::string reason = reason_if_idle(planned, world);
+        std::string reason = is_precaution ? "" : reason_if_idle(planned, world);
         const FaultRow::IfIdle if_idle = result_if_idle(planned, world);
         const std::uint64_t ordinal = world.inject(planned, fault.lasting);
         // `restart` repairs, too, but is a kind of its own.

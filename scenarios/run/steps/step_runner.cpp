@@ -86,6 +86,13 @@ bool StepRunner::may_skip_failure() const {
     return scenario_.setup.is_lenient && !is_assertion && !has_wrong_answer_ && name != "stop";
 }
 
+bool StepRunner::fails_silently(const Step& step) {
+    if (!first_skipped_ || step.is_quality || has_wrong_answer_) return false;
+    failure_.emplace();
+    failed_step_ = &step;
+    return true;
+}
+
 void StepRunner::run_due_steps() {
     check_watches();
     while (!failure_.has_value() && can_continue()) {
@@ -175,7 +182,7 @@ bool StepRunner::is_met(const Awaiting& awaiting) {
         return miss(Verdict::expectation, step, "outcome",
                     why_unmet(step, awaiting.key, "failed", now));
     }
-    if (now < awaiting.deadline) return false;
+    if (now < awaiting.deadline || fails_silently(step)) return false;
     return miss(Verdict::liveness, step, "await",
                 why_unmet(step, awaiting.key, "timed out", awaiting.deadline));
 }
@@ -186,6 +193,7 @@ bool StepRunner::is_elected(const Electing& electing) {
     if (cluster_.world().now() < campaign.deadline()) return false;
     const std::string obstacle = campaign.obstacle();
     campaign.end();
+    if (fails_silently(*electing.step)) return false;
     return miss(
         Verdict::liveness, *electing.step, "elect",
         obstacle.empty()
@@ -379,6 +387,7 @@ std::string StepRunner::what_is_running() const {
 }
 
 void StepRunner::fail(const Step& step, const Unmatched& unmatched) {
+    if (fails_silently(step)) return;
     fail(Verdict::expectation, step, "selector", unmatched.sentence + active_faults_.clause());
     failure_->where = unmatched.at;
 }

@@ -158,6 +158,9 @@ class StepRunner {
     void announce(const std::string& text, int line, const Action* action);
     void wake_up();
     bool may_skip_failure() const;
+    // Fails the step without composing a sentence, if it will be skipped and nobody will read that.
+    // Returns false otherwise. REQUIRES: it is no assertion and no `stop`.
+    bool fails_silently(const Step& step);
     void run_due_steps();
     void fall_asleep();
     bool can_continue();
