@@ -29,8 +29,16 @@ namespace {
 // Writes single events of Chrome's trace format as lines of JSON.
 
 // The tracks of a node or client. Syncs and operations can overlap, so they use as many tracks as
-// they need, from `lanes` on.
-enum class Track : std::uint32_t { none, role, messages, happenings, disk, lanes };
+// they need, from `lanes` on. So do simultaneous messages, from `more_messages` on.
+enum class Track : std::uint32_t {
+    none,
+    role,
+    messages,
+    happenings,
+    disk,
+    lanes,
+    more_messages = 2048
+};
 
 // The track and time of an event.
 struct TrackPoint {
@@ -74,7 +82,7 @@ class PerfettoEvents {
     void counter(const TrackPoint& point, std::string_view field, std::uint64_t value) {
         write('C', point, {std::string(field), "", fmt::format(R"({{"value":{}}})", value)});
     }
-    // These begin and end the arrow `id`. Each call attaches to the last slice written at `point`.
+    // These begin and end the arrow `id`. Each call attaches to the slice at `point`.
     void arrow_begin(const TrackPoint& point, std::uint64_t id) {
         write('s', point, {"message", "message"}, fmt::format(R"(,"id":{})", id));
     }
@@ -281,6 +289,36 @@ class PerfettoStates {
     std::map<NodeId, Server> servers_;
 };
 
+// Gives the simultaneous messages of a node separate tracks. Perfetto reads all slices of an
+// instant before its arrows, so on one track, every arrow would attach to the last of them.
+class MessageTracks {
+  public:
+    TrackPoint next(NodeId id, Time time) {
+        Use& use = uses_[id];
+        if (std::exchange(use.time, time) != time) use.count = 0;
+        const std::uint32_t lane = std::min(use.count++, most_lanes - 1);
+        use.lanes = std::max(use.lanes, lane + 1);
+        if (lane == 0) return {id, Track::messages, time};
+        return {id, Track::more_messages, time, lane};
+    }
+
+    void write_names(PerfettoEvents& events) const {
+        for (const auto& [id, use] : uses_)
+            for (std::uint32_t lane = 1; lane < use.lanes; ++lane)
+                events.name({id, Track::more_messages, {}, lane},
+                            fmt::format("messages {}", lane + 1));
+    }
+
+  private:
+    static constexpr std::uint32_t most_lanes = 2048;  // the rest of a process's tracks
+    struct Use {
+        Time time;
+        std::uint32_t count = 0;  // of the messages at that time
+        std::uint32_t lanes = 0;
+    };
+    std::map<NodeId, Use> uses_;
+};
+
 // An arrow leads from the sending of a message to one of its deliveries or losses.
 using Arrow = std::pair<sim::Seq, sim::Seq>;
 
@@ -312,7 +350,7 @@ std::string args_of(const Record& record, const std::string& words) {
 // Writes one event. A send, a delivery, or a loss is a slice of one microsecond, because Perfetto's
 // arrows connect only slices. Any other event is an instant.
 void write_event(const Record& record, const EventFormatter& formatter,
-                 const std::vector<Arrow>& arrows, PerfettoEvents& events) {
+                 const std::vector<Arrow>& arrows, MessageTracks& tracks, PerfettoEvents& events) {
     std::string kind(formatter.kind_of(record));
     // The kind becomes the category, which PerfettoEvents writes into the JSON without escaping.
     for (char& c : kind)
@@ -327,7 +365,7 @@ void write_event(const Record& record, const EventFormatter& formatter,
         return events.instant({record.node, own_track, record.time},
                               kind == "violation" ? all_tracks : track, label);
     }
-    const TrackPoint point{record.node, Track::messages, record.time};
+    const TrackPoint point = tracks.next(record.node, record.time);
     events.slice(point, microseconds(1), label);
     // A duplicated message has several arrows, so an arrow's ID is the event at which it ends.
     for (auto arrow = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
@@ -360,6 +398,7 @@ void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffe
     const std::vector<Arrow> arrows = arrows_in(trace, wanted);
     PerfettoEvents events(buffer);
     PerfettoStates states(formatter, filter, events);
+    MessageTracks tracks;
     std::set<NodeId> processes;
     auto fact = trace.facts.begin();
     // Facts are sorted by their events. Those of event 0 are the state before the run began.
@@ -369,12 +408,13 @@ void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffe
         states.follow(record, trace.text_of(record.seq));
         for (; fact != trace.facts.end() && fact->seq == record.seq; ++fact)
             states.follow(*fact, record.time);
-        if (wanted[record.seq - 1]) write_event(record, formatter, arrows, events);
+        if (wanted[record.seq - 1]) write_event(record, formatter, arrows, tracks, events);
     }
     states.finish(trace.records.empty() ? Time{0} : trace.records.back().time);
     // The names of processes and tracks come last, because the number of lanes is known only at the
     // end, and the format allows names anywhere.
     for (const NodeId id : processes) write_names(id, states.lanes(id), events);
+    tracks.write_names(events);
 }
 
 }  // namespace

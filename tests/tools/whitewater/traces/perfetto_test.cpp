@@ -68,10 +68,13 @@ void expect_nested(const Json& file) {
 }
 
 // Expects each arrow to have a beginning and a later end. Each must follow a slice with the same
-// track and time, because the arrow attaches to that slice. Returns the number of arrows.
+// track and time, and no other slice may have both, because Perfetto attaches the arrow by them.
+// Returns the number of arrows.
 std::size_t expect_arrows(const Json& file) {
     std::map<std::uint64_t, std::int64_t> begun;
     std::set<std::uint64_t> ended;
+    std::map<std::pair<Spot2, std::int64_t>, int> slices;  // by track and time
+    for (const Json& one : events_of(file, "X")) ++slices[{spot_of(one), one["ts"]}];
     const Json* slice = nullptr;
     for (const Json& event : file["traceEvents"]) {
         const std::string phase = event["ph"];
@@ -79,6 +82,7 @@ std::size_t expect_arrows(const Json& file) {
         if (phase != "s" && phase != "f") continue;
         EXPECT_EQ(spot_of(*slice), spot_of(event));
         EXPECT_EQ((*slice)["ts"], event["ts"]);
+        EXPECT_EQ((slices[{spot_of(event), event["ts"]}]), 1) << "ambiguous: " << event;
         const std::uint64_t id = event["id"];
         if (phase == "s") {
             EXPECT_TRUE(begun.emplace(id, event["ts"]).second) << id << " begins twice";
