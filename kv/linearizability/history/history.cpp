@@ -51,8 +51,10 @@ std::string describe(const ValueView& value) {
     if (!value) return "none";
     constexpr std::size_t max_length = 48;
     if (value->size() <= max_length) return fmt::format("\"{}\"", printable(*value));
-    return fmt::format("\"{}...{}\" ({} bytes)", printable(utf8_prefix(*value, max_length / 2)),
-                       printable(utf8_suffix(*value, max_length / 2)), value->size());
+    // The hash tells apart values that differ only in the middle.
+    return fmt::format(
+        "\"{}...{}\" ({} bytes, hash {:06x})", printable(utf8_prefix(*value, max_length / 2)),
+        printable(utf8_suffix(*value, max_length / 2)), value->size(), hash_text(*value) >> 40);
 }
 
 std::string client_name(NodeId client) {

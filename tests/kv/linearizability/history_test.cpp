@@ -80,7 +80,9 @@ TEST(History, ShortensLongValuesInTheMiddle) {
     EXPECT_EQ(describe(Value()), "none");
     EXPECT_EQ(describe(Value("")), "\"\"");
     const std::string text = describe(Value(std::string(500, 'a') + std::string(500, 'z')));
-    EXPECT_EQ(text, "\"aaaaaaaaaaaaaaaaaaaaaaaa...zzzzzzzzzzzzzzzzzzzzzzzz\" (1000 bytes)");
+    EXPECT_EQ(text,
+              "\"aaaaaaaaaaaaaaaaaaaaaaaa...zzzzzzzzzzzzzzzzzzzzzzzz\" (1000 bytes, hash 13557c)");
+    EXPECT_NE(describe(Value(std::string(501, 'a') + std::string(499, 'z'))), text);
 }
 
 TEST(History, LabelsOnlyTheOperationsThatWhitewaterAdds) {

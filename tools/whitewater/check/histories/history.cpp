@@ -273,6 +273,52 @@ void print_json(const HistoryResult& result, const CheckHistoryOptions& options)
     print_json_lines(scenarios::json_line(line));
 }
 
+// Calls the clients as the file does. A lane also keeps the number that the terminal prints.
+void use_process_names(const Log& log, linearizability::Timeline& timeline) {
+    for (std::size_t i = 0; i < timeline.bars.size(); ++i) {
+        linearizability::Bar& bar = timeline.bars[i];
+        const auto name = log.process_names.find(log.operations[i].process);
+        if (name == log.process_names.end() || name->second == bar.lane) continue;
+        bar.lane = fmt::format("{} ({})", name->second, bar.lane);
+    }
+    // Only "c3's" is surely a client. A key may be called c3, too.
+    std::string sentence;
+    for (std::string_view rest = timeline.sentence; !rest.empty();) {
+        const std::string_view word = rest.substr(0, std::min(rest.find(' '), rest.size() - 1) + 1);
+        rest.remove_prefix(word.size());
+        const auto is_meant = [word](const auto& name) {
+            return word == fmt::format("c{}'s ", name.first);
+        };
+        const auto name =
+            std::find_if(log.process_names.begin(), log.process_names.end(), is_meant);
+        sentence += name == log.process_names.end() ? std::string(word)
+                                                    : fmt::format("{}'s ", name->second);
+    }
+    timeline.sentence = sentence;
+}
+
+// Returns the page for --html.
+std::string page_of(const HistoryResult& result) {
+    constexpr std::size_t longest_short_value = 48;  // as in describe()
+    const Log& log = result.log;
+    linearizability::Timeline timeline = result.judged.timeline;
+    use_process_names(log, timeline);
+    HistoryFacts facts{fmt::format("Verdict: {}", name_for_history(result.verdict())), {}};
+    for (const linearizability::Omission& doubt : result.doubts)
+        facts.verdict += fmt::format(". {}", doubt_text(log, doubt));
+    for (const bool is_of_conflict : {true, false})
+        for (std::size_t i = 0; i < timeline.bars.size(); ++i) {
+            const linearizability::Bar& bar = timeline.bars[i];
+            if ((bar.part != linearizability::Bar::Part::bystander) != is_of_conflict) continue;
+            const std::set<std::string> values{text_of(log.operations[i].argument),
+                                               text_of(log.operations[i].result)};
+            for (const std::string& value : values)
+                if (value.size() > longest_short_value)
+                    facts.long_values.push_back({bar.lane + " " + bar.label, value});
+        }
+    return to_html(timeline, facts);
+}
+
 // Writes the linearization. If there is none, deletes the file, which may hold the linearization of
 // an earlier check.
 void write_order(const std::string& file, const Log& log, const LogVerdict& verdict) {
@@ -360,8 +406,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         if (verdict.judgement == linearizability::Judgement::not_linearizable)
             print_violation(log, verdict);
     }
-    if (!options.html_file.empty() && has_answers)
-        write_file(options.html_file, to_html(verdict.timeline));
+    if (!options.html_file.empty() && has_answers) write_file(options.html_file, page_of(result));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
     return result.verdict();
 }

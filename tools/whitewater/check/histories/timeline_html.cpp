@@ -28,6 +28,7 @@ constexpr std::size_t longest_label = 160;
 constexpr Position narrow = 14;  // pixels per event
 constexpr std::size_t row_height = 26;
 constexpr std::size_t longest_title = 400;
+constexpr std::size_t most_bytes_of_values = 1'000'000;
 
 constexpr std::string_view style_sheet = R"(
 :root { color-scheme: light dark; --ink: #1d2330; --paper: #fbfbf9; --bar: #c9d4e3; --line: #dcdfe4;
@@ -36,7 +37,8 @@ constexpr std::string_view style_sheet = R"(
   --line: #2a2f38; --core: #a86d14; --culprit: #b63a31; --mark: #a98bd0; } }
 a { color: inherit; }
 body { background: var(--paper); color: var(--ink); font: 14px/1.5 system-ui, sans-serif;
-  margin: 2rem; }
+  margin: min(2rem, 4vw); overflow-wrap: anywhere; }
+.verdict { font-weight: 600; } dd { font-family: ui-monospace, monospace; margin: 0 0 0.7rem 1rem; }
 h1 { font-size: 1.1rem; } h2 { font-size: 1rem; margin: 1.5rem 0 0.5rem; }
 .sentence { max-width: 60rem; }
 .key { display: inline-block; width: 1.6em; height: 0.9em; border-radius: 3px; }
@@ -85,6 +87,8 @@ class Chart {
             moments_.push_back(bar.from);
             if (bar.to != never_returned) moments_.push_back(bar.to);
             longest_label_ = std::max(longest_label_, std::min(bar.label.size(), longest_label));
+            margin_ =
+                std::max(margin_, letter_width * (std::min(bar.lane.size(), longest_label) + 2));
         }
         std::sort(moments_.begin(), moments_.end());
         rows == Rows::lanes ? lay_out_lanes() : lay_out_operations();
@@ -109,7 +113,6 @@ class Chart {
     }
 
   private:
-    static constexpr std::size_t margin = 90;
     static constexpr std::size_t letter_width = 8;
 
     void lay_out_operations() {
@@ -145,10 +148,10 @@ class Chart {
     Position event_width() const { return kind_ == Rows::operations ? 2 * narrow : narrow; }
     std::size_t x_of(Position at) const {
         const auto found = std::lower_bound(moments_.begin(), moments_.end(), at);
-        return margin + event_width() * static_cast<std::size_t>(found - moments_.begin());
+        return margin_ + event_width() * static_cast<std::size_t>(found - moments_.begin());
     }
     static std::size_t y_of(std::size_t row) { return row * row_height + row_height; }
-    std::size_t end_of_time() const { return margin + event_width() * (moments_.size() + 1); }
+    std::size_t end_of_time() const { return margin_ + event_width() * (moments_.size() + 1); }
     std::size_t width() const {
         const bool has_labels = kind_ == Rows::operations;
         return end_of_time() + narrow + (has_labels ? letter_width * longest_label_ : 0);
@@ -192,20 +195,42 @@ class Chart {
     const std::vector<Mark>& marks_;
     const Rows kind_;
     std::vector<Position> moments_;  // of calls and returns, sorted
+    std::size_t margin_ = 90;        // pixels for the names of the lanes
     std::size_t longest_label_ = 0;
     std::size_t row_count_ = 0;
     std::vector<std::pair<std::string, std::size_t>> names_;  // lanes and their first rows
     std::vector<std::size_t> row_of_;                         // by bar
 };
 
+// Returns the values in full, as many as fit.
+std::string list_of_values(const std::vector<HistoryFacts::LongValue>& values) {
+    if (values.empty()) return {};
+    std::string list;
+    std::size_t left_out = 0;
+    for (const auto& [operation, value] : values) {
+        const std::string item =
+            fmt::format("<dt>{}</dt><dd>{}</dd>\n", as_html(operation, longest_title),
+                        as_html(value, most_bytes_of_values));
+        if (list.size() + item.size() < most_bytes_of_values)
+            list += item;
+        else
+            ++left_out;
+    }
+    const std::string remark =
+        left_out == 0 ? "" : fmt::format("<p>{} more didn't fit on this page.</p>\n", left_out);
+    return "<h2>Long values in full</h2>\n<dl>" + list + "</dl>\n" + remark;
+}
+
 }  // namespace
 
-std::string to_html(const Timeline& timeline) {
+std::string to_html(const Timeline& timeline, const HistoryFacts& facts) {
     std::string page = fmt::format(
         "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
+        "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">"
         "<title>{0}</title><style>{1}</style></head><body>\n<h1>{0}</h1>\n"
-        "<p class=\"sentence\">{2}</p>\n",
-        as_html(timeline.title, longest_title), style_sheet, as_html(timeline.sentence, SIZE_MAX));
+        "<p class=\"verdict\">{3}</p>\n<p class=\"sentence\">{2}</p>\n",
+        as_html(timeline.title, longest_title), style_sheet, as_html(timeline.sentence, SIZE_MAX),
+        as_html(facts.verdict, SIZE_MAX));
     static const std::vector<Mark> no_marks;
     const std::vector<Bar> all = bars_near_violation(timeline);
     std::vector<Bar> core = all;
@@ -223,7 +248,7 @@ std::string to_html(const Timeline& timeline) {
     if (!core.empty()) page += "<p><a href=\"#culprit\">Go to the wrong answer</a></p>\n";
     page += Chart(all, timeline.marks, Rows::lanes).svg();
     page += "<p>A dashed bar has an unknown outcome. Point at a bar to see its operation.</p>\n";
-    return page + "</body></html>\n";
+    return page + list_of_values(facts.long_values) + "</body></html>\n";
 }
 
 }  // namespace whitewater::tools

@@ -2,14 +2,26 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "kv/linearizability/explain/timeline.hpp"
 
 namespace whitewater::tools {
 
+// What the page says besides the timeline.
+struct HistoryFacts {
+    // A value that the label of its operation abbreviates.
+    struct LongValue {
+        std::string operation;
+        std::string value;
+    };
+    std::string verdict;
+    std::vector<LongValue> long_values;  // those of the conflict first
+};
+
 // Returns an HTML page that needs no network and no other file. Each client has a lane, and the
 // page follows the reader's light or dark theme. Operations far from the violation are left out, so
 // the page stays below about a megabyte.
-std::string to_html(const linearizability::Timeline& timeline);
+std::string to_html(const linearizability::Timeline& timeline, const HistoryFacts& facts = {});
 
 }  // namespace whitewater::tools
