@@ -159,6 +159,10 @@ std::string relative_url(std::string_view path) {
 
 std::string rate_of(const CampaignPage::Finding& finding, std::uint64_t all_runs) {
     if (finding.runs == 0) return "all runs together";
+    if (finding.runs_as_far != 0 && finding.runs_as_far < finding.runs)
+        return fmt::format("{} of the {} runs with this cause, among {}, {}", finding.runs_as_far,
+                           finding.runs, counted(all_runs, "run"),
+                           html_of(finding.example, longest_name));
     const double percent =
         100.0 * static_cast<double>(finding.runs) / static_cast<double>(all_runs);
     const std::string share = percent < 0.1 ? "below 0.1" : fmt::format("{:.3g}", percent);

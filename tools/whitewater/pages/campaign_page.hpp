@@ -30,6 +30,7 @@ struct CampaignPage {
         std::string title{};               // its plain name, such as "stale read"
         std::vector<std::string> facts{};  // sentences about its cause
         std::string label{};               // if set, shown instead of the name of its kind
+        std::uint64_t runs_as_far = 0;     // see ListedFailure
     };
 
     // A check, a fault, or a feature.

@@ -280,6 +280,12 @@ nlohmann::ordered_json to_json(const Digest& digest) {
             {"details", digest.details}};
 }
 
+std::string ListedFailure::in_runs() const {
+    if (runs == 0) return {};
+    if (runs_as_far == 0 || runs_as_far >= runs) return "in " + counted(runs, "run");
+    return fmt::format("in {} of the {} runs with this cause", runs_as_far, runs);
+}
+
 std::string ListedFailure::example_words() const {
     if (first_run.empty()) return "";
     return (may_have_earlier_run ? "for example with " : "first with ") + first_run;

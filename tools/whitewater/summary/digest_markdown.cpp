@@ -60,7 +60,7 @@ std::string markdown_section(const ListedFailure& failure) {
     std::string text = fmt::format("\n### {}: {}\n\n**{}**", label_of(failure),
                                    markdown_escaped(title_of(failure) + later_harm_text(failure)),
                                    markdown_escaped(id_or_files_of(failure)));
-    if (failure.runs > 0) text += ", in " + counted(failure.runs, "run");
+    if (failure.runs > 0) text += ", " + failure.in_runs();
     if (!failure.first_run.empty()) text += ", " + markdown_escaped(failure.example_words());
     text += ": " + markdown_explanation(failure);
     if (!failure.first_difference.empty())

@@ -90,12 +90,8 @@ class DigestText {
         text_ += wrapped(line, explanation_columns(), label_width_) + "\n";
     }
 
-    static std::string in_runs(const ListedFailure& failure) {
-        return failure.runs == 0 ? "" : "in " + counted(failure.runs, "run");
-    }
-
     void add_one_line(const ListedFailure& failure) {
-        const std::string runs = failure.runs == 0 ? "" : "   " + in_runs(failure);
+        const std::string runs = failure.runs == 0 ? "" : "   " + failure.in_runs();
         const std::string title = title_of(failure);
         const std::string why = failure.reason.empty() ? id_or_files_of(failure) : failure.reason;
         const std::string words = printable(why == title ? title : title + ": " + why);
@@ -115,7 +111,7 @@ class DigestText {
         const std::string id = is_brief() ? id_or_files_of(failure) : failure.finding.id;
         if (name != id) name += " (" + id + ")";
         name += later_harm_text(failure);
-        std::string runs = in_runs(failure);
+        std::string runs = failure.in_runs();
         // In the brief form, a failure with a command names its first run beside that command
         // instead.
         if (!failure.first_run.empty() && (!is_brief() || failure.command.empty()))

@@ -122,9 +122,10 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         std::uint64_t as_far = 0;
         for (const FailedRun* failed : found.runs)
             if (ids_of(*failed).contains(entry.finding.id)) as_far += failed->count;
-        if (as_far < entry.runs)
-            entry.notes.push_back(
-                fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
+        if (as_far >= entry.runs) continue;
+        entry.runs_as_far = as_far;
+        entry.notes.push_back(
+            fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
     }
     add_later_failures(runs_of(causes), entries);
     return entries;

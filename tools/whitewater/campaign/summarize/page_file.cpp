@@ -49,6 +49,8 @@ const FailureDetails& PageFile::details_in(const std::string& folder) {
     for (const FailureDetails::Link& link :
          {FailureDetails::Link{"Watch the replay", failure_files::page},
           FailureDetails::Link{failure_files::report, failure_files::report},
+          FailureDetails::Link{"The unshrunk scenario", failure_files::scenario},
+          FailureDetails::Link{"The unshrunk trace", failure_files::trace},
           FailureDetails::Link{"Watch the harm",
                                fs::path(failure_files::harm) / failure_files::page}})
         if (failure.has(link.path))
@@ -182,7 +184,7 @@ void add_findings(const Digest& digest, CampaignPage& page) {
                                  failure.finding.id, failure.finding.sentence, failure.runs,
                                  failure.example_words(), failure.command, failure.folder,
                                  title_of(failure) + later_harm_text(failure), facts,
-                                 is_compared ? label_of(failure) : ""});
+                                 is_compared ? label_of(failure) : "", failure.runs_as_far});
     }
     for (const ListedRemark& remark : digest.advice)
         page.findings.push_back({advice, remark.id, remark.sentence, remark.runs,
