@@ -36,6 +36,7 @@ RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
       steps_(scenario_, cluster_, options.seed) {
     steps_.administrator().avoid(fitted_.lacking());
     for (const FaultKind kind : options.inert) steps_.make_inert(kind);
+    steps_.make_inert(options.inert_fault);
 }
 
 kv::ClusterSettings RunLoop::settings() {

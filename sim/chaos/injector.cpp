@@ -56,10 +56,12 @@ void ChaosInjector::fire(std::size_t clause) {
     const Duration rest = ends_ - world_.now();
     const Duration lasting =
         fired.lasting ? std::min(rest, draw(key.with("for"), *fired.lasting)) : rest;
-    const std::vector<Fault> faults =
+    std::vector<Fault> faults =
         ChaosDraw{world_, profile_.targets, key, profile_.can_lose}.faults(fired.action);
-    for (const Fault& fault : faults)
+    for (Fault& fault : faults) {
+        if (profile_.adjust) profile_.adjust(fault);
         drawn_.push_back({world_.now(), lasting, fault, clause, world_.inject(fault, lasting)});
+    }
 }
 
 void ChaosInjector::stop() {

@@ -74,6 +74,7 @@ struct ChaosProfile {
     // Returns true if the system can do without all of these disks. Default: if they are a
     // minority.
     std::function<bool(NodeSet)> can_lose{};
+    std::function<void(Fault&)> adjust{};  // may change each fault just before its injection
 };
 
 // Fires each clause again and again. A clause first draws its victims and then drops those that

@@ -3,6 +3,7 @@
 
 #include <fmt/ranges.h>
 
+#include <array>
 #include <nlohmann/json.hpp>
 
 #include "raft/invariants/safety/names.hpp"
@@ -37,6 +38,15 @@ OrderedJson opening_json(const ShortExplanation& opening) {
             {"gist", opening.cause},
             {"evidence", evidence},
             {"complaint", opening.complaint}};
+}
+
+OrderedJson fault_json(const TestedFault& fault) {
+    constexpr std::array needs = {"unknown", "needed", "not needed"};
+    return {{"events", fault.events},
+            {"need", needs.at(static_cast<std::size_t>(fault.need))},
+            {"instead", fault.instead},
+            {"sentence", sentence_about(fault)},
+            {"acted", fault.effect.events}};
 }
 
 // Returns one step of the explanation, with the events, entries, and servers that the page
@@ -90,6 +100,7 @@ std::string report_json(const ReplayReport& report) {
         json["explanation"].push_back(step_json(step, report.findings));
     json["cause"] = report.cause;
     if (!report.opening.losses.empty()) json["opening"] = opening_json(report.opening);
+    for (const TestedFault& fault : report.faults) json["faults"].push_back(fault_json(fault));
     json["reproduction"] = report.reproduction;
     constexpr int one_line = -1;
     constexpr bool only_ascii = true;

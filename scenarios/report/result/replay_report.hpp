@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/report/result/needed_faults.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 
@@ -19,6 +20,7 @@ struct ReplayReport {
     std::string reproduction;  // a command line; may be empty
     sim::Seq cause = 0;        // the event at which the page opens; 0: the page chooses one
     ShortExplanation opening{};
+    std::vector<TestedFault> faults{};  // empty if there was no experiment
 };
 
 // REQUIRES: the findings are ranked.
@@ -29,7 +31,8 @@ ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
 // and `exit` (its code); `findings` as in --json, each also with `summary` and, for a violation,
 // its check's `title` and `severity` ("property" or "rule"); `explanation`, each step with `title`,
 // `text`, `events`, `entries`, `remarks`, and any `log`; `cause`; for a failure, `opening`;
-// `reproduction`.
+// after an experiment, `faults`, each with its `events`, its `need`, `instead`, a `sentence`, and
+// the events that show how it `acted`; `reproduction`.
 std::string report_json(const ReplayReport& report);
 
 }  // namespace whitewater::scenarios

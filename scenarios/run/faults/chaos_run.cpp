@@ -120,6 +120,9 @@ ChaosRun::ChaosRun(const Step& step, const Targets& on, std::uint64_t seed)
         return !cluster.membership().is_changing() &&
                cluster.configuration().is_met_by(cluster.servers() - lost);
     };
+    profile.adjust = [&injector = on.injector](sim::Fault& fault) {
+        injector.disarm_if_inert(fault);
+    };
     for (const ChaosClause& clause : clauses_) {
         const std::optional<FaultKind> kind = fault_kind(clause.action);
         const bool is_inert = kind && on.injector.is_inert(*kind);

@@ -18,7 +18,7 @@ class ChaosRun {
   public:
     struct Targets {
         kv::Cluster& cluster;
-        const Injector& injector;
+        Injector& injector;
         Administrator& administrator;
     };
     // Starts the chaos of `step` immediately. The arguments must outlive the run. Clauses whose

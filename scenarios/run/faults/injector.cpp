@@ -87,6 +87,14 @@ FaultRow::IfIdle result_if_idle(const sim::Fault& fault, const sim::World& world
     return can_act ? FaultRow::IfIdle::warning : FaultRow::IfIdle::vacuous;
 }
 
+// Takes the targets from a fault. It keeps its event and its duration, and a partition still
+// replaces the one before it, so the other faults stay as they were.
+void disarm(sim::Fault& fault) {
+    if (auto* machines = std::get_if<sim::OnMachines>(&fault)) machines->nodes = {};
+    if (auto* links = std::get_if<sim::OnLinks>(&fault)) links->from = links->to = {};
+    if (auto* partition = std::get_if<sim::Partition>(&fault)) partition->groups.resize(1);
+}
+
 }  // namespace
 
 // Turns one fault step into faults of the simulator.
@@ -95,6 +103,7 @@ struct Injector::Planner {
     const FaultStep& step;
     const std::vector<NodeSet>& sets;  // the nodes of each selector in the step
     Key key;
+    bool may_be_idle;
 
     static Plan one(sim::Fault fault) { return std::vector<sim::Fault>{std::move(fault)}; }
 
@@ -109,7 +118,7 @@ struct Injector::Planner {
             const char* problem = objection(step, world, id);
             if (problem == nullptr) continue;
             nodes.erase(id);
-            if (!step.is_precaution || nodes.is_empty())
+            if (!may_be_idle || nodes.is_empty())
                 return Unmatched{on.who.at, fmt::format("{} {} at {}", name_of(id), problem,
                                                         to_text(world.now()))};
         }
@@ -175,13 +184,30 @@ std::vector<std::uint8_t> numbers_of(MessageKind kind) {
     return kinds_of(kind);
 }
 
+// Up to the inert fault, the run is the recorded one, so the number of the next event finds it.
+bool Injector::reaches_inert_fault() {
+    return cluster_.world().recorder().last() + 1 == inert_fault_ &&
+           !std::exchange(has_reached_inert_fault_, true);
+}
+
+void Injector::disarm_if_inert(sim::Fault& fault) {
+    if (reaches_inert_fault()) disarm(fault);
+}
+
+bool Injector::may_be_idle(const FaultStep& fault) const {
+    const auto* on = std::get_if<OnMachines>(&fault.fault);
+    const bool is_repair = on != nullptr ? row_of(on->fault).course == FaultRow::Course::repairs
+                                         : !fault_kind(fault).has_value();
+    return fault.is_precaution || (has_reached_inert_fault_ && is_repair);
+}
+
 std::optional<Unmatched> Injector::perform(const FaultStep& fault,
                                            const std::vector<NodeSet>& nodes, const Step& step,
                                            Key key) {
     const bool is_precaution = fault.is_precaution;
-    const Plan plan = std::visit(Planner{cluster_, fault, nodes, key}, fault.fault);
+    Plan plan = std::visit(Planner{cluster_, fault, nodes, key, may_be_idle(fault)}, fault.fault);
     if (const auto* unmatched = std::get_if<Unmatched>(&plan)) {
-        if (is_precaution) return std::nullopt;
+        if (may_be_idle(fault)) return std::nullopt;
         return *unmatched;
     }
     const std::optional<FaultKind> kind = fault_kind(fault);
@@ -189,6 +215,8 @@ std::optional<Unmatched> Injector::perform(const FaultStep& fault,
         if (!is_precaution) counts_.withheld(*kind, step.text, step.at);
         return std::nullopt;
     }
+    if (!std::get<0>(plan).empty() && reaches_inert_fault())
+        for (sim::Fault& planned : std::get<0>(plan)) disarm(planned);
     sim::World& world = cluster_.world();
     bool is_needless = !kind;  // only `heal` and `release` have no kind
     for (const sim::Fault& planned : std::get<0>(plan)) {

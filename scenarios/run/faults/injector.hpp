@@ -69,6 +69,14 @@ class Injector {
     // Disables faults of this kind, in order to test the vacuity check.
     void make_inert(FaultKind kind) { inert_.insert(kind); }
     bool is_inert(FaultKind kind) const { return inert_.contains(kind); }
+    // Lets the fault that would begin with this event hit nothing, and with it the other faults of
+    // its step. 0: none.
+    void make_inert(sim::Seq fault_on) { inert_fault_ = fault_on; }
+    // Takes the targets from a fault of chaos that is about to be injected, if it is that one.
+    void disarm_if_inert(sim::Fault& fault);
+    // Returns true if the step may find nothing to do: it is "just in case", or it is a repair such
+    // as `restart n1`, whose crash may have been the inert fault.
+    bool may_be_idle(const FaultStep& fault) const;
     const Selection& selection() const { return selection_; }
 
     // Injects the fault of a step. `nodes` are those of each of its selectors. Returns an error if
@@ -80,10 +88,14 @@ class Injector {
   private:
     struct Planner;
 
+    bool reaches_inert_fault();
+
     kv::Cluster& cluster_;
     const Selection& selection_;
     FaultCounts& counts_;
     std::set<FaultKind> inert_;
+    sim::Seq inert_fault_ = 0;
+    bool has_reached_inert_fault_ = false;
 };
 
 // Returns the simulator's numbers for a kind of message. Vote requests and their replies have two,

@@ -62,6 +62,8 @@ struct RunOptions {
     std::vector<std::string> raft_flags{};  // that have changed `guest`; only for the trace
     bool fail_idle = false;  // a fault that met nothing makes the run vacuous, and is no warning
     kv::ClusterObserver* observer = nullptr;
+    // If not 0, the fault that would begin with this event hits nothing. See needed_faults.hpp.
+    sim::Seq inert_fault = 0;
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

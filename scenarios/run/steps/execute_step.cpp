@@ -125,7 +125,7 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
     const Key key = key_of(step);
     const auto chosen = selection_.choose(selectors_of(fault), key);
     if (const auto* nobody = std::get_if<Unmatched>(&chosen)) {
-        if (fault.is_precaution) return;
+        if (injector_.may_be_idle(fault)) return;
         fail(step, *nobody);
         failure_->sentence += hint_for(fault);
         return;

@@ -84,6 +84,7 @@ class StepRunner {
     void stop_everything();
 
     void make_inert(FaultKind kind) { injector_.make_inert(kind); }
+    void make_inert(sim::Seq fault_on) { injector_.make_inert(fault_on); }
     Conditions conditions() const;
     const FaultCounts& faults() const { return faults_; }
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs() const { return chaos_runs_; }

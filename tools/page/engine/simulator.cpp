@@ -32,6 +32,24 @@ std::string problems_json(const std::vector<Diagnostic>& errors) {
     return list.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
 }
 
+// Repeats the run without each fault. The module has no clock, so a number of events stands for the
+// second that the experiments may take.
+std::vector<scenarios::RunResult> results_without(const std::vector<sim::Seq>& inert_faults,
+                                                  const scenarios::Scenario& scenario,
+                                                  scenarios::RunOptions options) {
+    options.trace = nullptr;
+    options.max_events = 1'000'000;
+    std::vector<scenarios::RunResult> results;
+    for (const sim::Seq fault : inert_faults) {
+        options.inert_fault = fault;
+        scenarios::RunResult result = scenarios::run(scenario, options);
+        if (result.figures.records >= options.max_events) break;
+        options.max_events -= result.figures.records;
+        results.push_back(std::move(result));
+    }
+    return results;
+}
+
 // Runs the scenario with a trace. Returns the parts that the page expects: an empty list of
 // mistakes, the report as JSON, the fingerprint, and the binary trace.
 Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions options,
@@ -48,6 +66,10 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
     }
     scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
+    if (mode == scenarios::ExplainMode::with_explanation)
+        report.faults = test_faults(trace, explanation, [&](const std::vector<sim::Seq>& faults) {
+            return results_without(faults, scenario, options);
+        });
     Parts parts{"[]", scenarios::report_json(report), fmt::format("{:016x}", result.fingerprint)};
     parts.emplace_back(as_text(ByteView(to_binary(trace))));
     return parts;

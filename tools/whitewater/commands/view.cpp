@@ -6,6 +6,7 @@
 #include "scenarios/report/result/trace_judgement.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "sim/trace/files/binary.hpp"
+#include "tools/whitewater/campaign/save/fault_experiments.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
@@ -53,9 +54,10 @@ int view_one(const std::string& file, const std::string& page) {
     if (!judged) return report_errors(judged.errors());
     report_refuted_steps(judged.value().explanation, file);
     // The page gets the binary form in today's format, so it has nothing to convert.
-    const scenarios::ReplayReport report =
+    scenarios::ReplayReport report =
         scenarios::report_of(scenarios::findings_to_show(judged.value(), trace.value()),
                              trace.value(), judged.value().explanation);
+    report.faults = experiment_with_faults(trace.value(), judged.value().explanation);
     write_page(replay_page(sim::to_binary(trace.value()), report), page);
     return 0;
 }

@@ -300,6 +300,7 @@ class Replay {
         RunCommandOptions single_run = options_;
         single_run.scenarios = {scenario};
         RunFiles files(single_run);
+        files.print_needed_faults();
         // Only the saved trace has the test's finding.
         if (failure_.saved.is_of_property() && has_saved_failure(result))
             if (Result<Bytes> trace = read_file(failure_.trace_file))

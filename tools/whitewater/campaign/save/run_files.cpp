@@ -15,6 +15,7 @@
 #include "sim/base/text.hpp"
 #include "sim/trace/files/json.hpp"
 #include "tools/whitewater/campaign/runs/scenario_task.hpp"
+#include "tools/whitewater/campaign/save/fault_experiments.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_writer.hpp"
@@ -108,6 +109,15 @@ const Bytes& RunFiles::binary(scenarios::RunId run) {
     return kept_->second;
 }
 
+const std::vector<scenarios::TestedFault>& RunFiles::faults_of(scenarios::RunId run,
+                                                               const sim::Trace& trace,
+                                                               const kv::Explanation& explanation) {
+    if (!tested_ || tested_->first != run)
+        tested_ = {run, experiment_with_faults(trace, explanation, options_.scenarios[run.scenario],
+                                               run_options(options_))};
+    return tested_->second;
+}
+
 bool RunFiles::should_write(Rank rank) const {
     return are_wanted() && (!written_.has_value() || *written_ < rank);
 }
@@ -131,8 +141,9 @@ void RunFiles::write(std::size_t scenario, const RunResult& result, const std::s
         write_trace(trace, fmt::format("{}{} events", run_remark, result.figures.records));
     if (options_.html_file.empty()) return;
     const sim::Trace events = trace_in(trace);
-    const scenarios::ReplayReport report =
-        replay_report_of(events, result, explanation_of(events), reproduction);
+    const kv::Explanation explanation = explanation_of(events);
+    scenarios::ReplayReport report = replay_report_of(events, result, explanation, reproduction);
+    report.faults = faults_of({result.seed, scenario}, events, explanation);
     tools::write(options_.html_file, replay_page(trace, report),
                  run_remark + "open it in a browser");
 }
@@ -215,6 +226,12 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
         print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));
     else if (options_.verbose)
         print_lines(cause_lines(explanation, trace));
+    if (prints_needed_faults_ && has_same_failure(trace, result)) {
+        flush_output();
+        const std::string lines =
+            to_text(faults_of(run, trace, explanation), trace, explanation_width());
+        if (!lines.empty()) print_lines("the faults\n" + lines);
+    }
     print_wrapped("reproduce with\n  " + command + "\n");
 }
 

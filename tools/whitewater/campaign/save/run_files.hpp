@@ -50,6 +50,8 @@ class RunFiles {
     // With --explain, it also tells how that happened. Each finding appears once.
     void print_failure(std::size_t scenario, const scenarios::RunResult& result,
                        const std::string& command);
+    // Lets print_failure() say which faults the failure needs, also without --explain.
+    void print_needed_faults() { prints_needed_faults_ = true; }
     // With --explain, tells what happened in a run whose failure isn't printed.
     void explain(scenarios::RunId run);
     // Returns nullopt without --explain, or if the run cannot be recorded.
@@ -57,10 +59,16 @@ class RunFiles {
 
   private:
     void write_trace(const Bytes& trace, const std::string& remark) const;
+    // Experiments with the faults of a run, unless that was the last one asked for.
+    const std::vector<scenarios::TestedFault>& faults_of(scenarios::RunId run,
+                                                         const sim::Trace& trace,
+                                                         const kv::Explanation& explanation);
 
     const RunCommandOptions& options_;
     std::optional<std::pair<scenarios::RunId, Bytes>> kept_;
     std::optional<Rank> written_;
+    std::optional<std::pair<scenarios::RunId, std::vector<scenarios::TestedFault>>> tested_;
+    bool prints_needed_faults_ = options_.explain;
 };
 
 // Returns what the replay page says about a run.

@@ -11,6 +11,7 @@
 #include "scenarios/report/saved/saved_defaults.hpp"
 #include "scenarios/triage/causes/failure_pattern.hpp"
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
+#include "tools/whitewater/campaign/save/fault_experiments.hpp"
 #include "tools/whitewater/campaign/save/run_files.hpp"
 #include "tools/whitewater/pages/replay_page.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -182,7 +183,12 @@ std::string WorkerFolderWriter::page_of(const Bytes& trace, const scenarios::Rec
     kv::Explanation explanation = run.explanation;
     if (difference_ && difference_->exists())
         add_first_difference(*difference_, explanation.sentences);
-    return replay_page(trace, replay_report_of(run.trace, run.result, explanation, command));
+    scenarios::ReplayReport report = replay_report_of(run.trace, run.result, explanation, command);
+    // The page of the original run is written during the search, and is soon replaced.
+    if (run.scenario.source.file.ends_with(failure_files::shrunk))
+        report.faults =
+            experiment_with_faults(run.trace, explanation, run.scenario, run_options(options_));
+    return replay_page(trace, report);
 }
 
 bool WorkerFolderWriter::keep(const std::string& earlier, const std::string& copy) {

@@ -1,0 +1,64 @@
+// Finds the faults that a failure needs, by repeating its run with one fault at a time made inert.
+//
+// A trace can't show this. A crash just before a wrong decision may not matter, while a clock that
+// drifts from the start does. But a run is deterministic, so the experiment is exact for this seed.
+// It says nothing about other seeds: a fault may be needed only because it shifts the timing.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "scenarios/explain/explanation.hpp"
+#include "scenarios/verdict/run_result.hpp"
+#include "sim/trace/trace.hpp"
+
+namespace whitewater::scenarios {
+
+enum class Need : std::uint8_t {
+    unknown,     // without the fault, the run ends too early, or there was no time to try
+    needed,      // without it, the run gets past the time of the failure, and lacks its ID
+    not_needed,  // without it, the ID recurs
+};
+
+// What a fault did to messages.
+struct FaultEffect {
+    std::string words{};  // "lost 12 messages"; empty: it acted on none, as far as the trace shows
+    // The sending of one such message, its loss or late arrival, and the sending and arrival of
+    // its retry. The list ends with the last of these that came before the failure.
+    std::vector<sim::Seq> events{};
+};
+
+// One execution of a step that injects a fault, or one fault that chaos has drawn.
+struct TestedFault {
+    std::vector<sim::Seq> events{};  // its fault_on events; a step may have several
+    std::string name{};              // "'crash leader' (line 4)"
+    Need need{};
+    std::string instead{};  // the ID of a violation that the run has without this needed fault
+    FaultEffect effect{};   // only of a needed fault
+};
+
+// Repeats the run once for each value of RunOptions::inert_fault, and returns the results in that
+// order. If time runs out, it returns only the first ones.
+using Repetitions = std::function<std::vector<RunResult>(const std::vector<sim::Seq>&)>;
+
+// Returns the scenario's faults in the order of time, each with its need for the failure that the
+// report opens with. Returns none if the run passed, or if `repeat` doesn't reproduce the trace.
+// Repairs such as `heal`, and the faults that `elect` or the final recovery inject, aren't listed.
+std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanation& explanation,
+                                     const Repetitions& repeat);
+
+// Returns how the fault acted on messages, with the example that is closest to the explanation.
+FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
+                      const kv::Explanation& explanation, sim::Seq failure);
+
+// Returns "This run doesn't fail without 'crash n1' (line 4).", or what else the experiment showed.
+std::string sentence_about(const TestedFault& fault);
+
+// Returns escaped lines for a terminal, indented by two spaces and wrapped at `columns`.
+std::string to_text(const std::vector<TestedFault>& faults, const sim::Trace& trace,
+                    std::size_t columns);
+
+}  // namespace whitewater::scenarios

@@ -1,0 +1,153 @@
+// Confirms the label of each fault by another method than the program's: it takes the fault out of
+// the scenario's text, and runs that. FAILURE_FOLDERS may name further, shrunk failures to confirm.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { out, root, whitewater } from './support.mjs';
+
+const call = (...words) => spawnSync(whitewater, words, { encoding: 'utf8', cwd: out });
+
+function saved(text) {
+  const file = join(out, 'needed.scenario');
+  writeFileSync(file, text);
+  return file;
+}
+
+function reportIn(page) {
+  return JSON.parse(/<script type="application\/json" id="story">(.*?)<\/script>/.exec(readFileSync(page, 'utf8'))[1]);
+}
+
+function reportOfText(text, options = []) {
+  const page = join(out, 'needed.html');
+  const { status, stderr } = call('run', saved(text), '--html', page, ...options);
+  assert.notEqual(status, 2, stderr);
+  return reportIn(page);
+}
+
+// Runs the scenario without the fault in one line. `bridge all` divides nothing, but like any
+// partition it replaces the last one. A repair that finds nothing to do becomes `just in case`.
+function resultWithout(text, line, options) {
+  const lines = text.split('\n');
+  lines[line - 1] = /^\s*(partition|bridge)/.test(lines[line - 1]) ? 'bridge all just in case' : '';
+  for (;;) {
+    const { stdout, stderr } = call('run', saved(lines.join('\n')), '--json', ...options);
+    assert.ok(stdout, stderr);
+    const result = JSON.parse(stdout.split('\n')[0]);
+    const idle = result.findings.find(({ name, line: number }) =>
+      name === 'selector' && /^\s*(restart|resume|heal)(?!.*just in case)/.test(lines[number - 1]));
+    if (!idle) return result;
+    lines[idle.line - 1] = lines[idle.line - 1].replace(/\s*(#.*)?$/, ' just in case');
+  }
+}
+
+// Returns the program's label and our own for each fault that has a line.
+function labelsOf(source, options = []) {
+  const text = source.replace(/^must .*/m, '');
+  const { findings, faults = [] } = reportOfText(text, options);
+  const answer = findings.find(({ verdict }) => verdict === 'not linearizable');
+  const failure = findings[0].gravity !== 'harm' && answer ? answer : findings[0];
+  return faults.map(({ need, sentence }) => {
+    const line = Number(/\(line (\d+)\)/.exec(sentence)?.[1]);
+    if (!line) return { need, sentence };
+    const result = resultWithout(text, line, options);
+    if (result.findings.some(({ id }) => id === failure.id)) return { need, sentence, own: 'not needed' };
+    const isPast = ['passed', 'vacuous'].includes(result.verdict) || result.simulated_us > failure.at_us;
+    return { need, sentence, own: isPast ? 'needed' : 'unknown' };
+  });
+}
+
+function confirm(t, labels) {
+  const count = (wanted) => labels.filter(({ need }) => need === wanted).length;
+  t.diagnostic(`${labels.length} faults: ${count('needed')} needed, ${count('not needed')} not needed, ` +
+    `${count('unknown')} unknown; ${labels.filter(({ own }) => own).length} confirmed`);
+  assert.deepEqual(labels.filter(({ need, own }) => own !== need), []);
+  assert.ok(count('needed') > 0);
+  assert.ok(count('unknown') <= labels.length / 10, JSON.stringify(labels.filter(({ need }) => need === 'unknown')));
+}
+
+// A fault that chaos draws has no line. A failure's folder has the same run with a line for each,
+// up to the failure. The later ones can't have caused it.
+function labelsOfChaos(source) {
+  const text = source.replace(/^must .*/m, '');
+  const folders = join(out, `needed.${process.pid}.${text.length}`);
+  call('run', saved(text), '--out', folders);
+  const [folder] = readdirSync(join(folders, 'failures'));
+  const plain = labelsOf(readFileSync(join(folders, 'failures', folder, 'plain.scenario'), 'utf8'));
+  const { faults, findings } = reportOfText(text);
+  const isLate = (sentence) => findings[0].at_us < 1e6 * /\(at ([\d.]+)s\)/.exec(sentence)[1];
+  return faults.map(({ need, sentence }, i) => ({ need, sentence, own: plain[i]?.own ?? (isLate(sentence) && 'not needed') }));
+}
+
+test('the labels of all planted bugs’ demos hold, and at most a tenth are unknown', (t) => {
+  const demos = join(root, 'scenarios/library/bug_demos');
+  confirm(t, readdirSync(demos).flatMap((name) => {
+    const text = readFileSync(join(demos, name), 'utf8');
+    return (/^chaos /m.test(text) ? labelsOfChaos(text) : labelsOf(text)).map((label) => ({ name, ...label }));
+  }));
+});
+
+test('the labels of shrunk failures hold', { skip: !process.env.FAILURE_FOLDERS }, (t) => {
+  confirm(t, process.env.FAILURE_FOLDERS.trim().split(/\s+/).flatMap((name) => {
+    const options = /--raft \S+/.exec(readFileSync(join(name, 'REPRODUCE'), 'utf8'))?.[0].split(' ');
+    return labelsOf(readFileSync(join(name, 'shrunk.scenario'), 'utf8'), options).map((label) => ({ name, ...label }));
+  }));
+});
+
+const staleRead = (before, after = '') => `nodes 3
+raft reads local
+elect n1
+c1 put x 1 -> ok
+${before}
+partition n1 | n2 n3
+${after}
+elect n2
+c1 put x 2 via n2 -> ok
+c1 get x via n1
+`;
+const needsOf = (text) => reportOfText(text).faults.map(({ need }) => need);
+
+test('a step that undoes an inert fault does nothing, and a repair is no fault', () => {
+  assert.deepEqual(needsOf(staleRead('crash n3\nrestart n3\npause n2 n3\nresume n2 n3')),
+    ['not needed', 'not needed', 'needed']);
+});
+
+test('a fault is unknown if the run ends before the failure without it', () => {
+  assert.deepEqual(needsOf(staleRead('crash n3\nexpect n3 is down\nrestart n3')), ['unknown', 'needed']);
+});
+
+test('an inert partition still ends the one before it', () => {
+  assert.deepEqual(needsOf(staleRead('partition n1 | n2 n3')), ['not needed', 'needed']);
+});
+
+test('replay says in the terminal what the page says, with the message and its retry', () => {
+  const text = 'nodes 1\nmutation no_dedup\nawait leader within 5s\ndrop reply #1 from n1 to c1\nc1 put x 1 -> ok\n';
+  const page = join(out, 'needed_replay.html');
+  const { stdout } = call('replay', saved(text), '--seed', '1', '--html', page);
+  const [{ acted, sentence }] = reportIn(page).faults;
+  assert.match(sentence, /^This run doesn't fail without 'drop .*' \(line 4\)\. That fault lost 1 message\.$/);
+  assert.equal(acted.length, 4);
+  assert.ok(stdout.replace(/\s+/g, ' ').includes(`the faults ${sentence}`), stdout);
+  assert.match(stdout, /the faults\n(.*\n)+.*n1 sends .*\n.* (lost|dropped).*\n.*c1 sends .*\n.*n1 receives /);
+});
+
+test('view repeats a trace of our Raft, and claims nothing if that gives another run', () => {
+  const [trace, page] = [join(out, 'needed.jsonl'), join(out, 'needed_view.html')];
+  call('run', saved(staleRead('')), '--trace', trace);
+  const viewed = () => {
+    assert.equal(call('view', trace, '-o', page).status, 0);
+    return reportIn(page).faults?.map(({ need }) => need);
+  };
+  assert.deepEqual(viewed(), ['needed']);
+  writeFileSync(trace, readFileSync(trace, 'utf8').replace('put x 1', 'put x 7'));
+  assert.equal(viewed(), undefined);
+  assert.equal(call('view', join(root, 'tools/page/ui/hashicorp_stale_read.trace'), '-o', page).status, 0);
+  assert.equal(reportIn(page).faults, undefined);
+});
+
+test('the faults for which there is no time are unknown', () => {
+  const needs = needsOf(staleRead('repeat 2000 times\n  pause n3 for 1ms\n  wait 250ms'));
+  assert.equal(needs.length, 2001);
+  assert.equal(needs[0], 'unknown');
+});
