@@ -14,10 +14,11 @@ import { noReport, openRecording } from './live/recording.js';
 import { Script } from './live/script.js';
 import { Mistakes } from './live/session_run.js';
 import { Simulator } from './live/simulator.js';
+import { seedIn } from './page/address.js';
 import type { Opening } from './page/frame.js';
 import { rememberPage } from './page/own_html.js';
 import { Router } from './page/router.js';
-import { showToast } from './page/toast.js';
+import { showProblem, showToast } from './page/toast.js';
 
 declare global {
   interface Window {
@@ -49,14 +50,14 @@ function fail(problem: unknown): void {
 // Returns the recorded run in `bytes`.
 async function openingOf(simulator: Simulator, bytes: Uint8Array, given: string): Promise<Opening> {
   const { report, trace, warning } = await openRecording(simulator, { bytes, report: given });
-  if (warning) showToast(escapeUnsafe(warning), { name: 'Close', run: () => {} });
+  if (warning) showProblem(escapeUnsafe(warning));
   const { header } = trace;
   const file = escapeUnsafe(header.scenario_file).split('/').pop()!;
   const name = file.replace(/\.scenario$/, '').replaceAll('_', ' ');
   const run = new Run(trace);
   return {
     name: failureTitle(parseReport(report, run)) || name.charAt(0).toUpperCase() + name.slice(1),
-    file, scenario: header.scenario, seed: String(header.seed), run, report,
+    file, scenario: header.scenario, seed: seedIn(String(header.seed)), run, report,
   };
 }
 
@@ -83,8 +84,11 @@ function prepare(run: Run): void {
 
 // Returns the run in a trace or in a scenario.
 async function openingOfFile(simulator: Simulator, file: File): Promise<Opening> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  if (!/\.(scenario|txt)$/.test(file.name)) return openingOf(simulator, bytes, noReport);
+  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => {
+    throw new Damage(`${file.name} can’t be read. If it is a folder, open a trace in it.`);
+  }));
+  if (!/\.(scenario|txt)$/.test(file.name))
+    return { ...await openingOf(simulator, bytes, noReport), dropped: file.name };
   const scenario = new TextDecoder().decode(bytes);
   const { problems } = await simulator.run({ scenario, file: file.name, until: 0 });
   if (problems.length > 0) throw new Damage(new Mistakes(problems).describe(file.name));
@@ -97,11 +101,11 @@ async function open(simulator: Simulator, file: File): Promise<void> {
   try {
     const opening = await openingOfFile(simulator, file);
     byId('failure').hidden = true;
-    if (router) await router.frame.open(opening);
-    else await show(simulator, opening);
+    if (!router) await show(simulator);
+    await router!.open(opening);
   } catch (problem) {
     if (!router || !byId('failure').hidden || !(problem instanceof Damage)) return fail(problem);
-    showToast(problem.message, { name: 'Close', run: () => {} });
+    showProblem(problem.message);
   }
 }
 

@@ -21,7 +21,7 @@ c1 put x 1 -> ok
 ${faults}
 elect n2
 c1 put x 2 via n2 -> ok
-c1 get x via n1 -> 2
+c1 get x via n1
 `;
 const missedWrite = pageOfText('missed_write', staleRead(3, 'partition n1 | n2 n3'));
 
@@ -79,19 +79,19 @@ test('overlapping faults get rows or a count, and the one that matters gets its 
   const texts = await textsOf(page);
   const named = texts.filter((text) => slowLinks.includes(text));
   assert.ok(named.length >= 3, texts.join(' | '));
-  assertShown(texts, /^isolate n1 \(line 22\): keeps n1 from hearing n2$/);
+  assertShown(texts, /^isolate n1 \(line 22\): this run doesn’t fail without it$/);
   assert.ok(texts.includes(`+${slowLinks.length - named.length} more`), texts.join(' | '));
   await close();
 });
 
-test('a late message is named with the fault that delayed it, whether or not that is listed', async () => {
+test('a late message is named, and a listed fault has its number in its row', async () => {
   const trace = join(out, 'late_reply.trace');
   spawnSync(whitewater, ['run', '@bugs/ack_from_old_term', '--trace', trace]);
   const report = JSON.parse(reportOf(trace));
   const { page, close } = await open(chrome, pageAround(readFileSync(trace), 'late', JSON.stringify(report)));
   assertShown(await textsOf(page), /gets n\d’s append entries reply$/, /^late: it took .*earlier term/,
-    /^hold .*: delays n\d’s append entries reply$/);
-  const { fault, seq } = await page.evaluate(() => window.whitewater.app.model.spotlight.faults[0]);
+    /^hold .*: this run doesn’t fail without it$/);
+  const { fault, seq } = await page.evaluate(() => window.whitewater.app.model.spotlight.faults.find((one) => one.fault.kind === 'hold'));
   await close();
   report.opening.evidence = [fault.on, seq, report.cause];
   report.opening.gist = '';
@@ -99,51 +99,8 @@ test('a late message is named with the fault that delayed it, whether or not tha
   const words = await drawnText(listed.page, 'spacetime');
   assert.match(numberedLabels(words).join('\n'), /^hold .*\nn\d’s append entries reply leaves for n\d\n/);
   assert.ok(!words.some(({ text }) => /wrong decision/.test(text)));
-  assert.equal(await listed.page.locator('.opening li:visible').count(), 3);
+  assert.equal(await listed.page.locator('.opening > .chain li:visible').count(), 3);
   await listed.close();
-});
-
-test('a crash between a promise and the harm is named', async () => {
-  const { page, close } = await open(chrome, pageOfRun('two_leaders'));
-  assertShown(await textsOf(page), /^crash n3 losing \(line 13\): brings down n3$/);
-  await close();
-});
-
-// Returns the diagram's texts if the explanation lists only the last event of this kind at n3.
-async function textsAround(kind, name, steps) {
-  const trace = join(out, `${name}.trace`);
-  writeFileSync(join(out, `${name}.scenario`), `nodes 3\nliveness off\nelect n1\n${steps}expect leaders = 2\n`);
-  spawnSync(whitewater, ['run', join(out, `${name}.scenario`), '--trace', trace]);
-  const report = JSON.parse(reportOf(trace));
-  const first = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
-  report.cause = await first.page.evaluate((one) => window.whitewater.app.model.run.kinds.byNode(one)(3).at(-1), kind);
-  await first.close();
-  report.opening.evidence = [report.cause];
-  const { page, close } = await open(chrome, pageAround(readFileSync(trace), name, JSON.stringify(report)));
-  const texts = await textsOf(page);
-  await close();
-  return texts;
-}
-
-test('a fault is named only while the server lacks what it kept away', async () => {
-  const missed = 'drop append_entries from all to n3\nc1 put x 1 via n1 -> ok\n';
-  const lacking = await textsAround('deliver', 'lacks_entry', `${missed}transfer leadership to n2\nwait 20ms\n`);
-  assertShown(lacking, /: drops n\d’s append entries; n3 lacks entry \d$/, /^term 2, entry \d$/);
-  assertShown(await textsAround('deliver', 'caught_up', `${missed}heal\nwait 1s\n`), /^No fault is linked/);
-});
-
-test('a slow state machine is named only while an entry waits for it, and not for a message', async () => {
-  const steps = (time) => `apply n3 slow by 300ms\nelect n3\nc1 put x 1 via n3\nwait ${time}\n`;
-  assertShown(await textsAround('timer_fired', 'applying', steps('200ms')), /\(line 4\): holds up n3’s state machine$/);
-  assertShown(await textsAround('deliver', 'receiving', steps('200ms')), /^No fault is linked/);
-  assertShown(await textsAround('timer_fired', 'applied', steps('2s')), /^No fault is linked/);
-});
-
-test('a crash is named only until the server has committed something in a later term', async () => {
-  const restart = 'c1 put x 1 via n1 -> ok\nwait 200ms\ncrash n3\nrestart n3\nwait 200ms\n';
-  assertShown(await textsAround('deliver', 'restarted', restart), /\(line 6\): brings down n3, which is still in the same term/);
-  assertShown(await textsAround('deliver', 'went_on', `${restart}elect n2\nc1 put x 2 via n2 -> ok\nwait 200ms\n`),
-    /^No fault is linked/);
 });
 
 test('only a follower’s commit goes back through a timer to the message that set it', async () => {
@@ -167,12 +124,6 @@ test('only a follower’s commit goes back through a timer to the message that s
   await close();
 });
 
-test('a pause is named only right after it', async () => {
-  const steps = (time) => `pause n3\nwait 60ms\nresume n3\nwait ${time}\n`;
-  assertShown(await textsAround('deliver', 'woken', steps('1us')), /\(line 4\): pauses n3$/);
-  assertShown(await textsAround('deliver', 'awake', steps('500ms')), /^No fault is linked/);
-});
-
 const parts = await engine(['investigate/spotlight', 'investigate/spotlight_labels']);
 
 // Returns the labels if the explanation lists only the events that `choose` returns. The last one is
@@ -187,96 +138,17 @@ async function labelsOf(steps, choose, settings = 'nodes 3') {
     run.kinds.byNode(kind)(node).findLast((seq) => !label || run.label(seq) === label);
   const evidence = [choose(last, run)].flat();
   assert.ok(evidence.every(Boolean), `no such event in ${steps}`);
-  const report = { exit: 1, findings: [], cause: evidence.at(-1), opening: { evidence, gist: 'It errs.', heading: 'the cause' } };
+  const report = { exit: 1, findings: [], faults: [], cause: evidence.at(-1), opening: { evidence, gist: 'It errs.', heading: 'the cause' } };
   const spotlight = new parts.Spotlight(run, report, report.cause);
   const model = { run, report, spotlight, servers: run.servers, verdictEvent: report.cause };
-  return {
-    links: model.spotlight.faults.map((link) => parts.faultLabel(model, link).lines[0]).join('\n'),
-    events: parts.eventLabels(model, 'full').flatMap(({ lines }) => lines).join('\n'),
-  };
+  return { events: parts.eventLabels(model, 'full').flatMap(({ lines }) => lines).join('\n') };
 }
 
-const linksOf = async (...given) => (await labelsOf(...given)).links;
 const lastElection = (_, run) => run.kinds.of('role').findLast((seq) => run.isElection(seq));
 
-test('an election is linked to what began it, unless it is the first', async () => {
-  const cases = [
-    ['elect n2', /^elect n2 \(line 6\): n2 campaigns for term 2$/],
-    ['transfer leadership to n2', /^request: transfer leadership to n2.* \(line 6\): n2 campaigns for term 2$/],
-    ['crash n1', /^crash n1.*: brings down the leader n1, so n\d campaigns for term \d$/],
-    ['pause n1', /^pause n1.*: pauses the leader n1, so n\d campaigns/],
-    ['isolate n1', /^isolate n1.*: drops n1’s append entries, so n\d campaigns/],
-    ['clock n1 freezes', /^clock n1 freezes.*: silences the leader n1, so n\d campaigns/],
-    ['hold timeout_now from n1 to n2 for 80ms\ntransfer leadership to n2', /^hold .*: delays n1’s timeout now, at which n2 .*\nrequest: transfer/],
-    ['clock n2 +1s', /^clock n2 \+1s.*: fires the timer, so n2 campaigns/, 'nodes 3\nraft pre-vote off check-quorum off'],
-    ['clock n3 +1ms\nclock n2 +1ms\ncrash n3\nrestart n3\nwait 1s\nelect n2', /^elect n2[^\n]*$/],
-    ['clock n2 +1ms', /^$/],
-  ];
-  for (const [steps, expected, settings] of cases)
-    assert.match(await linksOf(`wait 200ms\n${steps}\nwait 2s`, lastElection, settings), expected);
-});
-
-test('an election is no link once its leader has committed an entry of its term', async () => {
-  const steps = 'elect n2\nwait 100ms\nc1 put x 1 via n2 -> ok';
-  assert.match(await linksOf(steps, (last) => last(3, 'vote')), /^elect n2/);
-  assert.match(await linksOf(steps, (last) => last(2, 'append', 'noop')), /^elect n2/);
-  assert.equal(await linksOf(steps, (last) => last(2, 'append', 'command')), '');
-});
-
-test('the fault behind a stale entry comes first, until that entry has been replaced', async () => {
-  const steps = 'wait 100ms\nisolate n1\nc1 put x 1 via n1\nwait 20ms\nelect n2\nc2 put x 2 via n2 -> ok\nheal\nwait 1s';
-  assert.match(await linksOf(steps, (last) => last(1, 'truncate')), /^isolate n1.*; n1 keeps a stale entry 2 \(term 1\)/);
-  assert.equal(await linksOf(steps, (last) => last(1, 'deliver')), '');
-});
-
-test('a request is linked to its configuration, and to a quorum only during the change', async () => {
-  const steps = 'remove n3\nwait 200ms\nc1 put x 1 via n1 -> ok';
-  const { events, links } = await labelsOf(steps, (last) => last(2, 'append', 'configuration'));
-  assert.match(links, /^request: remove n3.* \(line 5\): n1 appends a .*configuration as entry \d$/);
+test('an entry that changes the members is called so', async () => {
+  const { events } = await labelsOf('remove n3\nwait 200ms', (last) => last(2, 'append', 'configuration'));
   assert.match(events, /a membership change/);
-  const joint = 'members n1 n2 n4\nwait 500ms\nc1 put x 1 via n1 -> ok';
-  const jointCommit = (_, run) => run.kinds.byNode('commit')(1).find((seq) => run.configurations.of(1, seq).isJoint);
-  assert.match(await linksOf(joint, jointCommit, 'nodes 3\nspares 1'), /^request: members n1 n2 n4.*a joint configuration/);
-  assert.equal(await linksOf(joint, (last) => last(1, 'commit'), 'nodes 3\nspares 1'), '');
-});
-
-test('a snapshot is linked to why it is needed, and to a delay only after that', async () => {
-  const settings = 'nodes 3\nspares 1\nraft snapshot-every 2 keep 0';
-  const writes = [1, 2, 3, 4].map((value) => `c1 put x ${value} via n1 -> ok`).join('\n');
-  const snapshotAt = (node) => (last) => last(node, 'deliver', 'install_snapshot');
-  const lagging = `cut n1 -> n3\n${writes}\nheal\nhold install_snapshot from n1 to n3 for 90ms\nwait 1s`;
-  const firstSnapshot = (_, run) => run.kinds.of('deliver').find((seq) => run.label(seq) === 'install_snapshot');
-  assert.match(await linksOf(lagging, firstSnapshot, settings), /^cut n1 -> n3.*n3 lacks entry \d\nhold /);
-  assert.equal(await linksOf(lagging, (last) => last(3, 'deliver'), settings), '');
-  assert.match(await linksOf(`${writes}\nadd n4 as learner\nwait 1s`, snapshotAt(4), settings), /^request: add n4 as learner/);
-});
-
-test('a read is linked to the faults that keep a quorum from its leader, and to no others', async () => {
-  const read = (last) => last(1, 'read_served');
-  const steps = (servers) =>
-    `c1 put x 1 via n1 -> ok\nwait 300ms\nhold append_entries from n1 to ${servers}\nc1 get x via n1\nwait 50ms`;
-  const settings = 'nodes 3\nlearners 2\nmutation learner_in_read_quorum';
-  assert.match(await linksOf(steps('n2 n3'), read, settings), /^hold .*; n1 hears no quorum$/);
-  assert.equal(await linksOf(steps('n3'), read), '');
-});
-
-test('a lost TimeoutNow is linked to a later request, but not to a heartbeat', async () => {
-  const steps = 'drop timeout_now from n1 to n2\ntransfer leadership to n2 for 1ms\nwait 20ms\nc1 put x 1 via n1\nwait 1s';
-  assert.match(await linksOf(steps, (last) => last(1, 'deliver', 'request')), /^drop timeout_now.*so n2 doesn’t take over$/);
-  assert.equal(await linksOf(steps, (last) => last(1, 'deliver', 'append_entries_reply')), '');
-});
-
-test('a leader’s message to a follower is linked to what that follower lacks', async () => {
-  const steps = 'wait 100ms\ndrop append_entries from n1 to n3\nc1 put x 1 via n1 -> ok\nwait 100ms';
-  const sendTo = (follower) => (_, run) => run.kinds.byNode('send')(1).findLast((seq) => run.trace.events.peer[seq] === follower);
-  assert.match(await linksOf(steps, sendTo(3)), /^drop .*; n3 lacks entry 2$/);
-  assert.equal(await linksOf(steps, sendTo(2)), '');
-});
-
-test('a slow state machine is linked to the acknowledgment that commits an entry', async () => {
-  const steps = 'apply n1 slow by 300ms\nc1 put x 1 via n1\nwait 50ms\nc2 put x 2 via n1\nwait 200ms';
-  assert.match(await linksOf(steps, (last, run) => run.trace.events.cause[last(1, 'commit')]), /^apply n1 slow/);
-  assert.doesNotMatch(await linksOf(steps, (last) => last(1, 'deliver', 'append_entries_reply')), /apply n1/);
 });
 
 test('if only answers are listed, the server that missed an acknowledged write is named', async () => {
@@ -295,13 +167,12 @@ test('a message is called overtaken only if a later one of its sender has arrive
   assert.doesNotMatch((await labelsOf(steps, (last) => last(3, 'deliver'))).events, /overtaken/);
 });
 
-test('of two late messages, the one behind the decision is named, and its fault comes first', async () => {
+test('of two late messages, the one behind the decision is named', async () => {
   const steps = 'wait 100ms\nhold append_entries #1 from n1 to n2 for 150ms\nhold append_entries #1 from n1 to n3 for 200ms\nwait 1s';
   const slowest = (run, node) => run.kinds.byNode('deliver')(node)
     .slice().sort((one, other) => run.messages.transitTime(one) - run.messages.transitTime(other)).at(-1);
-  const { events, links } = await labelsOf(steps, (_, run) =>
+  const { events } = await labelsOf(steps, (_, run) =>
     [slowest(run, 2), slowest(run, 3), run.eventsAt(3).find((seq) => run.trace.events.cause[seq] === slowest(run, 3))]);
-  assert.match(links, /^hold .* to n3 .*\nhold .* to n2 /);
   assert.match(events, /n3 gets n1’s append entries\n.*\nlate: .*\nThe deciding message\nn2 gets/);
   assert.equal(events.match(/The deciding/g).length, 1);
 });

@@ -162,7 +162,7 @@ test('the manual’s lesson opens from --html, after a reload, and from Share', 
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, '#share')]);
   await download.saveAs(shared);
   await page.goto(`file://${shared}`);
-  await check(page, ['n1 leads', 'n1: leader']);
+  await page.waitForSelector('.t-card:has-text("You did it.")');
   assert.equal(await page.locator('.t-dots button').count(), 3);
   await close();
 });

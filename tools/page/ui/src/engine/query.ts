@@ -38,7 +38,7 @@ function comparison(run: Run, key: string, sign: string, value: string): Test | 
   const compare = comparisons[sign];
   if (key === 'kind' || key === 'label') {
     if (sign !== '=' && sign !== '!=') return `“${key}” supports only = and !=`;
-    const kinds = run.names.kinds.map((row) => row?.name.replaceAll(' ', '_').startsWith(value));
+    const kinds = run.names.kinds.map((row) => row?.name.replaceAll(' ', '_') === value);
     if (key === 'kind' && !kinds.includes(true)) return `there is no kind “${value}”`;
     const matches: Test = key === 'kind' ? (seq) => kinds[events.kind[seq]] === true
       : (seq) => run.names.labelWord(events.kind[seq], events.label[seq]) === value;
@@ -51,15 +51,17 @@ function comparison(run: Run, key: string, sign: string, value: string): Test | 
     const column = events[key];
     return (seq) => compare(column[seq], address);
   }
-  const columns: Record<string, ArrayLike<number>> = {
-    term: events.term, index: events.a, msg: events.msg, cause: events.cause, time: events.time,
-  };
   if (!queryKeys.includes(key)) return `unknown key “${key}”; use ${queryKeys.join(', ')}`;
   const number = key === 'time' ? microseconds(value) : Number(value);
   if (Number.isNaN(number))
     return `“${value}” is not a ${key === 'time' ? 'time, such as 1.5s' : 'number'}`;
+  // The column `a` holds an index only for some kinds, and else a line or an offset, for example.
+  const hasIndex = run.names.kinds.map((row) => row?.a?.endsWith('index'));
+  if (key === 'index')
+    return (seq) => !!hasIndex[events.kind[seq]] && compare(events.a[seq], number);
+  if (key === 'term') return (seq) => compare(run.termOf(seq), number);
   if (key === 'seq') return (seq) => compare(seq, number);
-  const column = columns[key];
+  const column = events[key as 'msg' | 'cause' | 'time'];
   return (seq) => compare(column[seq], number);
 }
 
@@ -77,5 +79,5 @@ function contains(run: Run, word: string): Test {
 function microseconds(text: string): number {
   const found = /^([\d.]+)(s|ms|us)?$/.exec(text);
   if (!found) return NaN;
-  return Number(found[1]) * { s: 1e6, ms: 1e3, us: 1 }[found[2] ?? 'us']!;
+  return Math.round(Number(found[1]) * { s: 1e6, ms: 1e3, us: 1 }[found[2] ?? 'us']!);
 }

@@ -39,6 +39,15 @@ export interface Opening {
   complaint: string; // a warning that a stalled Raft keeps logging, or ''
 }
 
+// A fault, and what became of the run when the simulator repeated it without that fault.
+export interface TestedFault {
+  events: Seq[]; // at which it begins; a step may have several
+  need: 'needed' | 'not needed' | 'unknown';
+  instead: string; // the ID of another violation that the run has without a needed fault, or ''
+  sentence: string;
+  acted: Seq[]; // a message that it acted on, its loss or late arrival, and its retry
+}
+
 // scenarios/report/result/replay_report.hpp describes its JSON form.
 export interface Report {
   verdict: string;
@@ -47,6 +56,7 @@ export interface Report {
   explanation: TourStep[];
   cause: Seq; // the first wrong decision; 0: unknown
   opening?: Opening; // only of a failure
+  faults: TestedFault[]; // empty without an experiment
   reproduction: string;
 }
 
@@ -78,6 +88,7 @@ export function parseReport(text: string, run: Run): Report {
     explanation,
     cause: cause ?? 0,
     opening: raw.opening && { ...raw.opening, evidence: raw.opening.evidence.filter(isEvent) },
+    faults: (raw.faults ?? []).filter(({ acted, events }) => [...events, ...acted].every(isEvent)),
     reproduction: raw.reproduction ?? '',
   };
 }

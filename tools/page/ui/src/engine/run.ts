@@ -111,6 +111,12 @@ export class Run {
     return this.kindName(seq) === 'step' && this.label(seq) === kind;
   }
 
+  // Returns the event's term, or 0. A client's message has its operation's ID in that column.
+  termOf(seq: Seq): number {
+    const { msg, op, term } = this.trace.events;
+    return msg[seq] !== 0 && op[seq] !== 0 ? 0 : term[seq];
+  }
+
   // Returns true if a server becomes leader.
   isElection(seq: Seq): boolean {
     return this.kindName(seq) === 'role' && this.label(seq) === 'leader';

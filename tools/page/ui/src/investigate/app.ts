@@ -213,7 +213,9 @@ export class App implements Page {
     });
     searchBox.addEventListener('keydown', (event) => {
       if (event.key === 'Enter') this.press(event.shiftKey ? 'N' : 'n');
-      if (event.key === 'Escape') searchBox.blur();
+      if (event.key !== 'Escape') return;
+      model.set({ query: '' });
+      searchBox.blur();
     });
   }
 }

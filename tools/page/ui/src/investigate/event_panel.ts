@@ -44,7 +44,7 @@ function fields(run: Run, seq: Seq): Fact[] {
     ['peer', events.peer[seq] > 0 && nameOf(events.peer[seq])],
     [label, run.isStep(seq, 'closing') ? 'liveness phase'
       : run.names.labelWord(events.kind[seq], events.label[seq]).replaceAll('_', ' ')],
-    ['term', events.term[seq] !== 0 && events.term[seq]],
+    ['term', run.termOf(seq) || false],
     [a, numberText(run, events.a[seq])],
     b === 'until' ? ['lease', events.b[seq] === 0 ? 'none' : untilText(events.b[seq])]
       : [b, run.names.word(b, events.b[seq]) ?? numberText(run, events.b[seq])],

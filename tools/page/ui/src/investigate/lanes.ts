@@ -1,7 +1,7 @@
 // Computes the layout of the space-time diagram: the rows of steps and faults, and a lane per node.
 import { isBetween, maxConcurrent } from '../engine/faults.js';
 import type { Model } from './model.js';
-import type { Influence } from './spotlight_influence.js';
+import type { FeaturedFault } from './spotlight.js';
 import { type EventLabel, eventLabels, type Label } from './spotlight_labels.js';
 
 export interface Lane {
@@ -17,7 +17,7 @@ export interface Layout {
   height: number;
   left: number; // where the lanes start
   steps: number; // the center of the row of scenario steps
-  spotlightRows: Map<Influence, number>; // the center of each row that has one fault to itself
+  spotlightRows: Map<FeaturedFault, number>; // the center of each such fault's row
   faultRows: number[]; // the centers of the rows for other faults
   lanes: Map<number, Lane>; // by address
   labelRows: Map<Label, number>; // the top of each label of an event
@@ -43,7 +43,8 @@ const least = { server: 22, client: 12 };
 
 // Returns the visible faults of the spotlight, and the number of rows for the others: one for each
 // that is active at the same time, up to two for instantaneous ones, and about five in all.
-function rowsOf({ run, view, axis, spotlight }: Model): { featured: Influence[]; rows: number } {
+function rowsOf(
+  { run, view, axis, spotlight }: Model): { featured: FeaturedFault[]; rows: number } {
   const [first, last] = [axis.seqAt(view.from), axis.seqAt(view.to)];
   const featured = spotlight.faults.filter(({ fault }) => isBetween(fault, first, last));
   const shown = run.faults.between(first, last).filter((fault) => !spotlight.has(fault));

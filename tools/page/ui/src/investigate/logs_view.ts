@@ -33,15 +33,17 @@ export class LogsView {
   }
 
   // Shows the entries from the index `first` on. By default, they are the last ones, or those
-  // around the entry that the explanation speaks of.
+  // around the entry that the event or the explanation is about.
   show(first?: number): void {
     const { moment, run, servers, view } = this.model;
     const outlined = this.explained();
-    if (view.tab === 'explain') first ??= Math.min(...outlined.map(({ index }) => index - 2));
     const longest = run.hidesLog ? 0
       : Math.max(4, ...servers.map((node) => run.server(node, view.seq).last));
     const columns = Math.max(1, Math.min(longest, Math.floor(this.width / narrowest)));
     this.columns = columns;
+    if (['append', 'apply', 'truncate'].includes(run.kindName(view.seq)))
+      first ??= run.trace.events.a[view.seq] - Math.min(2, columns - 1);
+    if (view.tab === 'explain') first ??= Math.min(...outlined.map(({ index }) => index - 2));
     const isRoomy = this.width / columns >= roomy;
     this.panel.show(moment, { columns, first, servers, outlined, isRoomy });
     byId('earlier').toggleAttribute('disabled', this.panel.first === 1);

@@ -1,11 +1,13 @@
 // The short explanation of a failure: one sentence about the cause, and the events that show it.
 // The verdict above it says what was lost.
 import { formatCount, h } from '../drawing/dom.js';
-import type { Opening } from '../engine/report.js';
+import type { Opening, TestedFault } from '../engine/report.js';
 import { shortened } from '../engine/text.js';
 import { headingOf } from '../panels/explanation.js';
 import { eventLink } from './event_link.js';
 import type { Model } from './model.js';
+
+const mostFaults = 5; // that are named
 
 export class OpeningPanel {
   private readonly links = this.opening.evidence.map((seq) => eventLink(this.model, seq));
@@ -19,6 +21,7 @@ export class OpeningPanel {
       h('h3', { class: 'bad' }, headingOf(opening)),
       opening.gist !== '' && h('p', { class: 'lead' }, shortened(opening.gist)),
       h('ol', { class: 'chain' }, ...this.links),
+      ...faultsOf(model),
       h('button', { class: 'plain', click: showSteps }, `The whole story (${steps})`));
   }
 
@@ -28,4 +31,19 @@ export class OpeningPanel {
       this.links[i].firstElementChild!.ariaCurrent = seq === this.model.view.seq ? 'true' : null;
     });
   }
+}
+
+// Says what the run does without each fault, the needed ones first, and shows how those acted.
+function faultsOf(model: Model): Node[] {
+  const groups = ['needed', 'not needed', 'unknown']
+    .map((need) => model.report.faults.filter((fault) => fault.need === need));
+  const [needed, ...others] = groups;
+  const named = [...needed.slice(-mostFaults), ...others.flat()].slice(0, mostFaults);
+  if (named.length === 0) return [];
+  const describe = ({ acted, sentence }: TestedFault) => h('div', {}, h('p', {}, sentence),
+    acted.length > 0 && h('ul', { class: 'chain' }, ...acted.map((seq) => eventLink(model, seq))));
+  const [yes, no, unknown] = groups.map(({ length }) => length);
+  return [h('section', { class: 'faults' }, h('h3', {}, 'The faults'), ...named.map(describe),
+    named.length < yes + no + unknown && h('p', { class: 'quiet' },
+      `In all, ${yes} needed, ${no} not needed, and ${unknown} unknown. Shrinking leaves fewer.`))];
 }

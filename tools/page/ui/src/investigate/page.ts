@@ -10,6 +10,7 @@ export interface Host {
   help(): void;
   moved(): void; // the URL is out of date
   writeAddress(): Promise<void>;
+  save(): Promise<void>;
   showMessage(words: string): void; // disappears after a few seconds
 }
 

@@ -40,7 +40,7 @@ export function drawSpaceTime(model: Model, pen: Pen, theme: Theme, layout: Layo
   let omittedFaults = 0;
   pen.clip(left - 6, 0, width, bottom, () => {
     drawSteps(context);
-    omittedFaults = drawFaults(context);
+    omittedFaults = drawFaults(picture, context);
   });
   const fixed = picture.hits.length;
   pen.clip(left - 6, top, width, bottom - top, () => {

@@ -4,22 +4,23 @@ import type { Pen } from '../drawing/pen.js';
 import type { Fault } from '../engine/faults.js';
 import { drawIcon } from '../panels/icons.js';
 import { type Picture, point, xOf } from './drawing.js';
-import type { Disturbance } from './spotlight_influence.js';
 
 const most = 600; // with more faults than this, they are only counted
 
-// Draws the faults outside the spotlight. Returns the number of those for which no row had room.
-export function drawFaults(picture: Picture): number {
+// Draws the faults outside the spotlight, and dims those that the failure doesn't need. Returns the
+// number of faults for which no row had room.
+export function drawFaults(picture: Picture, dimmed: Picture): number {
   const { model: { run, spotlight }, first, last } = picture;
   const faults = run.faults.between(first, last).filter((fault) => !spotlight.has(fault));
   if (faults.length > most) return faults.length;
   const space = new LabelSpace();
   faults.sort((one, other) => Number(other.lasts) - Number(one.lasts));
-  return faults.filter((fault) => !drawFault(picture, space, fault)).length;
+  return faults.filter((fault) =>
+    !drawFault(spotlight.isNeedless(fault) ? dimmed : picture, space, fault)).length;
 }
 
 // Returns the left and right end of the visible part of a fault.
-export function extentOf(picture: Picture, { on, off, lasts }: Disturbance): [number, number] {
+export function extentOf(picture: Picture, { on, off, lasts }: Fault): [number, number] {
   const { layout, model } = picture;
   const left = Math.max(layout.left - 4, xOf(picture, on));
   const right = lasts ? Math.min(layout.width, xOf(picture, off || model.run.last)) : left;
@@ -60,7 +61,7 @@ export function drawPartitions(picture: Picture, dimPen: Pen): void {
       const y = layout.lanes.get(servers[row])!.top;
       const x1 = Math.max(layout.left, xOf(picture, partition.on));
       const x2 = Math.min(layout.width, xOf(picture, Math.min(end, run.last)));
-      const pen = model.spotlight.has(partition) ? picture.pen : dimPen;
+      const pen = model.spotlight.isNeedless(partition) ? dimPen : picture.pen;
       pen.line(x1, y, x2, y, { stroke: theme.fault, width: 1.5, dash: [3, 4] });
     }
 }

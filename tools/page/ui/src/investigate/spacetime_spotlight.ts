@@ -7,8 +7,8 @@ import { boxFor, drawBox } from './callouts.js';
 import { type Picture, point, xOf } from './drawing.js';
 import { extentOf } from './spacetime_faults.js';
 import { barOf } from './spacetime_inputs.js';
+import type { FeaturedFault } from './spotlight.js';
 import { faultLabel, type Label } from './spotlight_labels.js';
-import type { Influence } from './spotlight_influence.js';
 
 // Reserves room for the labels, so that other text avoids them. Returns a function that draws.
 export function planSpotlight(picture: Picture): () => void {
@@ -24,7 +24,7 @@ export function planSpotlight(picture: Picture): () => void {
   for (const { box: { x, y, width, height } } of callouts)
     for (let row = y + height - 8; row > y + 3; row -= 3) picture.labels.reserve(x, x + width, row);
   return () => {
-    for (const [influence, y] of layout.spotlightRows) drawInfluence(picture, influence, y);
+    for (const [featured, y] of layout.spotlightRows) drawFeatured(picture, featured, y);
     pen.clip(0, layout.top, layout.width, layout.bottom, () => {
       for (const { x, y, width, height } of bars)
         pen.rect(x, y, width, height, { stroke: theme.accent, width: 2, radius: 4 });
@@ -73,18 +73,18 @@ function drawEvent(picture: Picture, { seq, tone, isSolid }: Label, box: Box): v
 }
 
 // Draws a fault in its own row, and a dotted line to the event that it acted on.
-function drawInfluence(picture: Picture, influence: Influence, y: number): void {
+function drawFeatured(picture: Picture, featured: FeaturedFault, y: number): void {
   const { model, pen, theme, layout } = picture;
-  const [left, right] = extentOf(picture, influence.fault);
+  const [left, right] = extentOf(picture, featured.fault);
   pen.rect(left, y + 11, right - left, 4, { fill: theme.fault });
-  if (influence.seq > 0) {
-    const target = placeOf(picture, influence.seq, influence.node);
+  if (featured.seq > 0) {
+    const target = placeOf(picture, featured.seq, featured.node);
     pen.line(Math.max(left, Math.min(target.x, right)), y + 13, target.x, target.y,
       { stroke: theme.fault, width: 2, dash: [2, 3] });
-    if (model.run.kindName(influence.seq) === 'crash') bolt(pen, target, 11, theme.fault);
+    if (model.run.kindName(featured.seq) === 'crash') bolt(pen, target, 11, theme.fault);
     else pen.circle(target.x, target.y, 5, { fill: theme.fault });
   }
-  const label = faultLabel(model, influence);
+  const label = faultLabel(model, featured);
   const box = boxFor(picture, label);
   const x = Math.min(left, layout.width - box.width - 3);
   drawBox(picture, label, { ...box, x, y: y - box.height / 2 });

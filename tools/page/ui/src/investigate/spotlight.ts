@@ -1,13 +1,23 @@
 // Chooses what the diagram highlights in a failed run: the events of the short explanation, and the
-// messages, operations, and faults that link them.
+// messages and operations that link them. Only the report knows which faults the failure needs.
 import type { Fault } from '../engine/faults.js';
 import { isServer } from '../engine/names.js';
 import type { Operation } from '../engine/operations.js';
-import type { Report } from '../engine/report.js';
+import type { Report, TestedFault } from '../engine/report.js';
+import { countUpTo } from '../engine/rows.js';
 import type { Run } from '../engine/run.js';
 import type { Seq } from '../engine/trace.js';
-import { influencesOn } from './spotlight_faults.js';
-import { type Influence, lastEvent } from './spotlight_influence.js';
+
+// A fault that has a row to itself, because the failure needs it or the explanation lists it.
+export interface FeaturedFault {
+  fault: Fault;
+  tested?: TestedFault;
+  seq: Seq; // when it acted on a message or a server; 0: unknown
+  node: number; // that server, or the message's sender
+}
+
+const mostFeatured = 3; // of the needed faults; the others keep their color in the common rows
+const mostEventsSearched = 5000;
 
 export class Spotlight {
   readonly events: Seq[]; // numbered from 1, like the list in the Explain tab
@@ -20,8 +30,10 @@ export class Spotlight {
   readonly arrivals: Seq[]; // the delivery or loss of each message
   readonly staleRead: Seq; // on a server, if only a client's answer is decisive; 0: none is known
   readonly operations: Operation[];
-  readonly faults: Influence[];
+  readonly faults: FeaturedFault[];
+  readonly retries: Seq[]; // the arrival of each message that replaced one which a fault had lost
   readonly anchors: Seq[]; // all events that must be in view, in order
+  private readonly tested: Map<Seq, TestedFault>; // by each event at which a fault begins
 
   constructor(private readonly run: Run, report: Report, verdictEvent: Seq) {
     const { msg, node, op } = run.trace.events;
@@ -35,7 +47,12 @@ export class Spotlight {
     this.server = isCause && isServer(node[this.decisive]) ? node[this.decisive] : 0;
     this.input = this.inputBehind(this.decisive);
     this.write = this.input === 0 ? this.writeBehind(this.decisive) : 0;
-    this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input]);
+    this.tested = new Map(report.faults.flatMap((one) => one.events.map((on) => [on, one])));
+    this.faults = this.isEmpty ? [] : this.featuredFaults(report);
+    const acted = this.faults.map(({ tested }) => tested?.acted ?? []);
+    const ends = acted.flat().filter((seq) => run.kindName(seq) !== 'send');
+    this.retries = acted.flatMap((seqs) => seqs[3] ?? []);
+    this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input, ...ends]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
     const writes =
@@ -43,7 +60,6 @@ export class Spotlight {
     this.operations = distinct([...[...events, verdictEvent].map((seq) => op[seq]), ...writes])
       .flatMap((id) => run.operations.of(id) ?? []);
     this.staleRead = run.kindName(this.decisive) === 'result' ? this.findStaleRead() : 0;
-    this.faults = influencesOn(run, this);
     this.anchors = distinct([
       ...events, this.staleRead, this.write,
       ...this.arrivals.flatMap((end) => [msg[end], this.isBeforeReaction(end) ? 0 : end]),
@@ -52,8 +68,29 @@ export class Spotlight {
     ]);
   }
 
-  has(fault: Fault): boolean {
-    return this.faults.some((influence) => influence.fault === fault);
+  // Returns true if the fault, or another of the same step, has a row to itself.
+  has({ on }: Fault): boolean {
+    return this.faults.some(({ fault, tested }) => fault.on === on || tested?.events.includes(on));
+  }
+
+  isNeedless({ on }: Fault): boolean {
+    return this.tested.get(on)?.need === 'not needed';
+  }
+
+  private featuredFaults({ faults }: Report): FeaturedFault[] {
+    const { run } = this;
+    const { cause, node } = run.trace.events;
+    const isListed = (seq: Seq) => this.events.includes(seq);
+    const needed = faults.filter(({ need }) => need === 'needed').slice(-mostFeatured)
+      .filter(({ events }) => !events.some(isListed)).map(({ events }) => events[0]);
+    return distinct([...needed, ...this.events]).flatMap((on) => {
+      const [fault, tested] = [run.faults.at(on), this.tested.get(on)];
+      if (!fault) return [];
+      if (tested?.need !== 'needed') return { fault, tested, seq: 0, node: 0 };
+      const seq = tested.acted[0] ?? run.kinds.of('crash').find((crash) => cause[crash] === on);
+      return seq ? { fault, tested, seq, node: node[seq] }
+        : { fault, tested, seq: fault.nodes.length > 0 ? on : 0, node: fault.nodes[0] };
+    });
   }
 
   overlaps(first: Seq, last: Seq): boolean {
@@ -116,6 +153,16 @@ export class Spotlight {
     const { run } = this;
     return run.kindName(seq) === 'commit' && run.role(run.trace.events.node[seq], seq) !== 'leader';
   }
+}
+
+// Returns the server's last event up to `seq` that has this kind and passes the test. Returns 0 if
+// none of its recent events does.
+export function lastEvent(
+  run: Run, [server, seq]: number[], kind: string, test = (_: Seq) => true): Seq {
+  const events = run.eventsAt(server);
+  const count = countUpTo(events, seq);
+  return events.subarray(Math.max(0, count - mostEventsSearched), count)
+    .findLast((event) => run.kindName(event) === kind && test(event)) ?? 0;
 }
 
 // Returns the numbers in order, without repetitions and without 0.

@@ -7,8 +7,7 @@ import { failureTitle } from '../engine/verdict.js';
 import { eventText, lossText, messageText, operationText, outcomeText } from '../engine/words.js';
 import { headingOf } from '../panels/explanation.js';
 import type { Model } from './model.js';
-import type { Spotlight } from './spotlight.js';
-import { type Influence, lastEvent } from './spotlight_influence.js';
+import { type FeaturedFault, lastEvent, type Spotlight } from './spotlight.js';
 
 export interface Label {
   seq: Seq;
@@ -31,6 +30,7 @@ const mostWrappedLines = 3;
 export function eventLabels(
   { run, report, servers, spotlight, verdictEvent }: Model, size: 'brief' | 'full'): EventLabel[] {
   const { arrivals, decisive, events, input, operations, server, staleRead, write } = spotlight;
+  const { retries } = spotlight;
   const { msg, node, op, peer, time } = run.trace.events;
   // A violation is never listed itself, but the event that it follows is.
   const harm = run.kindName(verdictEvent) === 'result' ? verdictEvent
@@ -41,9 +41,8 @@ export function eventLabels(
     staleRead,
     ...operations.map(({ invoke, result }) => (events.includes(invoke) ? 0 : result || invoke)),
     ...arrivals.filter((end) => end <= spotlight.end && remarksOn(run, end).length > 0),
+    ...size === 'full' ? retries : [],
   ];
-  const lacksFault = spotlight.faults.length === 0 && run.kindName(decisive) !== 'requested' &&
-    run.faults.between(1, decisive).length > 0;
   const hasRow = (seq: Seq) => spotlight.faults.some(({ fault }) => fault.on === seq);
   // "A server failed" says too little, so a failure without a title of its own gets its message.
   const [finding] = report.findings;
@@ -61,7 +60,7 @@ export function eventLabels(
       // The page's title already names the harm.
       ...seq === harm && (isFailure || !heading) ? wrapped(harmText) : [],
       seq === staleRead ? 'It misses a write that was already acknowledged' : '',
-      seq === decisive && lacksFault ? 'No fault is linked to these events' : '',
+      retries.includes(seq) ? 'The first to arrive after the loss' : '',
     ];
   };
   // Chooses the side that the event's message doesn't cross. Clients are above the servers.
@@ -96,16 +95,18 @@ function wrapped(text: string, mostLines = mostWrappedLines): string[] {
 }
 
 // Quotes the scenario's line if the fault has one to itself, unlike the faults of `chaos`.
-export function faultLabel({ run, spotlight }: Model, { fault, effect }: Influence): Label {
+export function faultLabel({ run, spotlight }: Model, { fault, tested }: FeaturedFault): Label {
   const { a: line, cause } = run.trace.events;
   const step = cause[fault.on];
-  const hasLine = run.faults.at(fault.on) && run.isStep(step, 'fault');
-  const words = hasLine ? `${eventText(run, step)} (line ${line[step]})` : fault.text;
-  const number = spotlight.events.indexOf(fault.on) + 1;
+  const words = run.isStep(step, 'fault') ? `${eventText(run, step)} (line ${line[step]})`
+    : fault.text;
+  const remarks = {
+    needed: `: this run ${tested?.instead ? 'fails differently' : 'doesn’t fail'} without it`,
+    'not needed': ': this run still fails without it', unknown: '',
+  };
   return {
-    seq: fault.on, number, tone: 'fault',
-    isSolid: fault === spotlight.faults[0].fault,
-    lines: [effect ? `${words}: ${effect}` : words],
+    seq: fault.on, number: spotlight.events.indexOf(fault.on) + 1, tone: 'fault',
+    isSolid: tested?.need === 'needed', lines: [words + remarks[tested?.need ?? 'unknown']],
   };
 }
 
@@ -145,8 +146,7 @@ function remarksOn(run: Run, seq: Seq): string[] {
     return [`entry ${index[seq]}`];
   if (kind === 'drop') return [lossText(run, seq)];
   if (kind !== 'deliver') return [];
-  // Messages about an operation use `term` for something else.
-  const isOld = op[seq] === 0 && term[seq] > 0 && term[seq] < run.value(node[seq], 'term', seq - 1);
+  const isOld = run.termOf(seq) > 0 && term[seq] < run.value(node[seq], 'term', seq - 1);
   const previous = lastEvent(run, [node[seq], seq - 1], kind, (event) => peer[event] === peer[seq]);
   const isOvertaken = op[seq] === 0 && copy[seq] === 0 && msg[previous] > msg[seq];
   const transitTime = run.messages.transitTime(seq);

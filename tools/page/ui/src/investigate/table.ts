@@ -10,7 +10,9 @@ import type { Model } from './model.js';
 import type { Search } from './search.js';
 
 const rowHeight = 24;
-const mostRows = 600_000; // browsers limit the height of an element to some ten million pixels
+// Browsers limit the height of an element to some ten million pixels. A longer table has the height
+// of this many rows, and skips the others evenly while it scrolls.
+const mostRows = 600_000;
 
 export class TableView {
   private readonly box = byId('table-scroll');
@@ -28,7 +30,7 @@ export class TableView {
     return query.isEmpty ? undefined : found;
   }
   private get length(): number {
-    return Math.min(mostRows, this.matches ? this.matches.length : this.model.run.last);
+    return this.matches ? this.matches.length : this.model.run.last;
   }
   private seqOf(row: number): Seq {
     return this.matches ? this.matches[row] : row + 1;
@@ -55,8 +57,10 @@ export class TableView {
       this.followed = view.seq;
       this.draw(); // creates the content to scroll
       const top = this.rowOf(view.seq) * rowHeight;
-      const { scrollTop, clientHeight } = this.box;
-      if (top < scrollTop || top > scrollTop + clientHeight - 2 * rowHeight)
+      const { scrollTop, scrollHeight, clientHeight } = this.box;
+      if (this.length > mostRows)
+        this.box.scrollTop = (scrollHeight - clientHeight) * top / ((this.length - 1) * rowHeight);
+      else if (top < scrollTop || top > scrollTop + clientHeight - 2 * rowHeight)
         this.box.scrollTop = top - clientHeight / 2;
     }
     this.draw();
@@ -64,9 +68,12 @@ export class TableView {
 
   private draw(): void {
     if (this.model.view.panel !== 'table') return;
-    const rows = this.length;
-    const first = Math.max(0, Math.floor(this.box.scrollTop / rowHeight) - 4);
-    const last = Math.min(rows, first + Math.ceil(this.box.clientHeight / rowHeight) + 8);
+    const { scrollTop, scrollHeight, clientHeight } = this.box;
+    const rows = Math.min(mostRows, this.length);
+    const scrolled = Math.min(1, scrollTop / Math.max(1, scrollHeight - clientHeight));
+    const skipped = Math.round((this.length - rows) * scrolled);
+    const first = Math.max(0, Math.floor(scrollTop / rowHeight) - 4);
+    const last = Math.min(rows, first + Math.ceil(clientHeight / rowHeight) + 8);
     const space = (count: number) => {
       const cell = h('td', { colspan: 5 });
       cell.style.height = `${count * rowHeight}px`;
@@ -74,7 +81,7 @@ export class TableView {
       return h('tr', { 'aria-hidden': 'true' }, cell);
     };
     const shown: Node[] = first > 0 ? [space(first)] : [];
-    for (let row = first; row < last; ++row) shown.push(this.row(this.seqOf(row)));
+    for (let row = first; row < last; ++row) shown.push(this.row(this.seqOf(row + skipped)));
     if (last < rows) shown.push(space(rows - last));
     this.body.replaceChildren(...shown);
   }

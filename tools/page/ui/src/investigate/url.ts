@@ -17,8 +17,11 @@ export function toHash(model: Model): string {
   if (view.hidden.length > 0) words.set('hide', view.hidden.join('.'));
   if (view.query) words.set('q', view.query);
   if (view.theme !== 'auto') words.set('theme', view.theme);
-  for (const note of view.notes) words.append('note', `${note.seq}:${note.text}`);
-  return words.toString();
+  return [String(words), notesToHash(view.notes)].filter(Boolean).join('&');
+}
+
+export function notesToHash(notes: View['notes']): string {
+  return String(new URLSearchParams(notes.map(({ seq, text }) => ['note', `${seq}:${text}`])));
 }
 
 function rounded(value: number): number {

@@ -6,7 +6,8 @@ import type { Seq } from '../engine/trace.js';
 import type { Problem } from './module.js';
 import { Script } from './script.js';
 import {
-  addDrop, addStep, type Change, changeScript, endScript, horizon, replaceText, type Shown,
+  addDrop, addStep, type Change, changeScript, endScript, finishAsShown, horizon, replaceText,
+  type Shown,
 } from './session_edits.js';
 import { Queue } from './session_queue.js';
 import { endOfSteps, matchLines, whyDifferent } from './session_recorded.js';
@@ -20,6 +21,7 @@ export interface Start {
   trace?: Uint8Array; // a recorded run; without it, the simulator runs the scenario
   run?: Run; // the same, if somebody has read it already
   report?: string; // as JSON
+  end?: number; // only if the user had changed this scenario: the last moment that was shown (µs)
 }
 
 // What a gesture did.
@@ -62,7 +64,7 @@ export class Session {
   private readonly listeners = new Set<() => void>();
   private extension: { ready: Promise<void>; abort: AbortController } | undefined;
   private longest = Infinity; // the simulator failed to make the run longer than this (µs)
-  private complete: { script: Script; judged: Promise<Judged> } | undefined;
+  private complete: { script: Script; end: number; judged: Promise<Judged> } | undefined;
   private newest: { asked: number; at: number } | undefined; // the times of the last act()
   private prepared: Prepared | undefined;
 
@@ -78,6 +80,9 @@ export class Session {
   }
   get text(): string {
     return this.shown.script.text;
+  }
+  get seed(): string {
+    return this.shown.script.seed ?? this.start.seed;
   }
   get end(): number {
     return this.shown.end;
@@ -112,11 +117,12 @@ export class Session {
     const script = typed.set('seed', seed);
     const run = this.start.run ?? (trace && new Run(await readTrace(trace)));
     if (!run) {
-      const until = horizon(0);
+      const end = Math.min(this.start.end ?? 0, script.limit);
+      const until = horizon(end);
       const played = await this.player.play(script, { until }).catch((error) => {
         throw error instanceof Mistakes ? error.in(script, typed) : error;
       });
-      return this.replace({ ...played, until, end: 0, isEdited: false });
+      return this.replace({ ...played, until, end, isEdited: this.start.end !== undefined });
     }
     const report = matchLines(run, parseReport(json ?? '', run), script);
     const { fingerprint } = run.trace.header;
@@ -208,7 +214,7 @@ export class Session {
 
   // Replaces the whole text. If it has mistakes, nothing changes.
   edit(text: string): Promise<Outcome> {
-    return this.perform((shown) => replaceText(this.player, shown, text, this.start.seed));
+    return this.perform((shown) => replaceText(this.player, shown, text, this.seed));
   }
 
   // Returns to the run before the last change.
@@ -220,12 +226,16 @@ export class Session {
     });
   }
 
-  // Runs the whole scenario with its liveness phase, as the command line does.
+  // Runs the whole scenario with its liveness phase, as the command line does. If the user has
+  // changed it, this is the run that save() writes.
   whole(): Promise<Judged> {
-    const { script } = this.shown;
-    if (this.complete?.script !== script) {
-      const judged = this.queue.later(() => this.player.finish(script, false));
-      this.complete = { script, judged };
+    const shown = { ...this.shown };
+    const { isEdited, script } = shown;
+    const end = isEdited ? shown.end : 0;
+    if (this.complete?.script !== script || this.complete.end !== end) {
+      const judged = this.queue.later(() =>
+        (isEdited ? finishAsShown(this.player, shown) : this.player.finish(script, false)));
+      this.complete = { script, end, judged };
     }
     return this.complete.judged;
   }
@@ -251,9 +261,7 @@ export class Session {
     return this.queue.next(async () => {
       if (this.readOnlyReason !== undefined)
         return { name, text: this.text, fingerprint: this.shown.fingerprint };
-      const script =
-        this.isEdited ? await endScript(this.player, this.shown, 'kept') : this.shown.script;
-      const { text, fingerprint } = await this.player.finish(script, this.isEdited);
+      const { text, fingerprint } = await finishAsShown(this.player, this.shown);
       return { name, text, fingerprint };
     });
   }

@@ -116,3 +116,15 @@ export async function endScript(
   if (later === 'kept' && cut.script !== shown.script) return shown.script;
   return cut.script.append(atStep(at));
 }
+
+// Runs the script as a file that repeats what has been shown, and then has its liveness phase.
+export async function finishAsShown(
+  player: Player, shown: Shown): Promise<Played & { text: string }> {
+  const script = await endScript(player, shown, 'kept');
+  // The added `at` is left out if it is in the past. A step of the user that fails must stay.
+  const played = await player.finish(script, script !== shown.script && !failedStep(shown.report));
+  if (played.report.verdict !== 'vacuous' || !shown.isEdited) return played;
+  // In an experiment, a write that gets no answer is a result, and no mistake.
+  const lenient = await player.finish(played.script.set('lenient', 'on'), false);
+  return lenient.fingerprint === played.fingerprint ? lenient : played;
+}

@@ -1,55 +1,67 @@
-// The URL's hash: which run the page shows, at which moment, and in which view. The view
-// Investigate adds its own options, see investigate/url.ts.
+// The state of the page, and its form as a URL's hash. The address bar and Share both write this
+// state, and opening a link reads it, so they can't disagree. investigate/url.ts has the options.
 import { bytesToText, textToBytes } from '../engine/text.js';
 
 export type ViewName = 'watch' | 'investigate';
 
-export interface Address {
-  view: ViewName | undefined;
-  run: string; // the ID of a run of the start page; '' if none
-  scenario: string; // the text of a shared scenario; '' if none
-  seed: string;
-  name: string; // of a shared scenario
-  time: number | undefined; // microseconds
-  isEmbedded: boolean;
-  hash: string; // all of it, for the options of Investigate
+// Without `run`, `lesson`, `scenario`, and `dropped`, it is about the run that the file holds.
+export interface PageState {
+  run?: string; // the ID of a run of the start page
+  lesson?: string; // the ID of a lesson of the tour
+  scenario?: string; // the text of any other run
+  name?: string; // of that scenario
+  seed?: string;
+  dropped?: string; // the name of a trace that the user has opened, which a link can't hold
+  origin?: string; // identifies the content of the file that the run came from
+  part?: number; // the index of the lesson's note or task
+  attempt?: string; // the scenario with the steps that the student has added in that task
+  end?: number; // only if the user has changed the run: the last moment that was shown (µs)
+  view?: ViewName;
+  time?: number; // µs
+  options?: string; // of Investigate, and the notes
+  isEmbedded?: boolean;
 }
 
 // Returns a seed in decimal, or '' if the text is none. A trace has large seeds in hexadecimal.
-function seedIn(text: string): string {
+export function seedIn(text: string): string {
   return /^(\d{1,20}|0x[0-9a-f]{1,16})$/.test(text) ? String(BigInt(text)) : '';
 }
 
-// Parses a hash. Ignores invalid values.
-export async function readAddress(hash: string): Promise<Address> {
+// Parses a hash, and ignores invalid values. Returns undefined if a scenario in it is damaged.
+export async function stateIn(hash: string): Promise<PageState | undefined> {
   const words = new URLSearchParams(hash.replace(/^#/, ''));
-  const view = words.get('view');
-  const time = words.get('t') ?? '';
-  const isOfInvestigate = ['e', 'axis', 'window', 'tab', 'node', 'panel', 'q', 'note']
+  const text = (key: string) => words.get(key) ?? undefined;
+  const number = (key: string) =>
+    (/^\d{1,15}$/.test(text(key) ?? '') ? Number(text(key)) : undefined);
+  const [scenario, attempt] = [await unpacked(text('s') ?? ''), await unpacked(text('try') ?? '')];
+  const hasScenario = words.has('s') || words.has('name');
+  if ((hasScenario && !scenario) || (words.has('try') && !attempt)) return undefined;
+  const hasOptions = ['e', 'axis', 'window', 'tab', 'node', 'panel', 'q', 'note']
     .some((key) => words.has(key));
   return {
-    view: view === 'watch' || view === 'investigate' ? view
-      : isOfInvestigate ? 'investigate' : undefined,
-    run: words.get('run') ?? '',
-    scenario: await unpacked(words.get('s') ?? ''),
-    name: words.get('name') ?? '',
-    seed: seedIn(words.get('seed') ?? ''),
-    time: /^\d{1,15}$/.test(time) ? Number(time) : undefined,
-    isEmbedded: words.has('embed'),
-    hash,
+    run: text('run'), lesson: text('lesson'), scenario, name: text('name'),
+    seed: seedIn(text('seed') ?? ''), dropped: text('dropped'), origin: text('of'),
+    part: number('part'), attempt, end: number('end'), time: number('t'),
+    view: (['watch', 'investigate'] as const).find((view) => view === text('view')) ??
+      (hasOptions ? 'investigate' : undefined),
+    options: String(words), isEmbedded: words.has('embed'),
   };
 }
 
-// Returns the part of a hash that contains a whole scenario.
-export async function wordsOfScenario(
-  { name, scenario, seed }: { name: string; scenario: string; seed: string }): Promise<string> {
-  return String(new URLSearchParams({ name, s: await packed(scenario), seed }));
-}
-
-// Returns a hash that opens the run named by `place` at a moment.
-export function hashAt(place: string, view: ViewName, time: number): string {
-  const words = new URLSearchParams({ view, t: String(Math.floor(time)) });
-  return place === '' ? `#${words}` : `#${place}&${words}`;
+// Puts the scenarios last, so that stateIn() notices if a link is cut off.
+export async function hashOf(state: PageState): Promise<string> {
+  const { attempt, dropped, end, lesson, name, origin, part, run, scenario, seed, time } = state;
+  const joined = (values: Record<string, string | number | undefined>) =>
+    String(new URLSearchParams(Object.entries(values)
+      .flatMap(([key, value]) => value === undefined || value === '' ? [] : [[key, `${value}`]])));
+  return '#' + [
+    joined({
+      run, lesson, dropped, ...scenario ? { name, seed } : {}, of: origin, part,
+      end: end && Math.ceil(end), view: state.view, t: time && Math.floor(time),
+    }),
+    state.options,
+    joined({ try: attempt && await packed(attempt), s: scenario && await packed(scenario) }),
+  ].filter(Boolean).join('&');
 }
 
 const mostText = 1 << 20; // the language's limit for a file

@@ -4,7 +4,8 @@ import { dark, light, type Theme } from '../drawing/theme.js';
 const system = matchMedia('(prefers-color-scheme: dark)');
 
 export class Appearance {
-  choice: 'auto' | 'light' | 'dark' = 'auto';
+  // The browser's history keeps it for a reload. A link doesn't impose it on others.
+  choice: 'auto' | 'light' | 'dark' = history.state?.theme ?? 'auto';
 
   constructor(changed: () => void) {
     system.addEventListener('change', () => {
@@ -20,6 +21,7 @@ export class Appearance {
   }
 
   choose(choice: 'auto' | 'light' | 'dark'): void {
+    if (choice !== (history.state?.theme ?? 'auto')) history.replaceState({ theme: choice }, '');
     this.choice = choice;
     this.apply();
   }

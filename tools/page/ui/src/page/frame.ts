@@ -1,4 +1,5 @@
-// The frame around the two views of a run: the header, what its buttons do, and the URL.
+// The frame around the two views of a run: the header, what its buttons do, and the state from
+// which the URL, Save, and Share derive.
 import { byId, saveFile } from '../drawing/dom.js';
 import type { Theme } from '../drawing/theme.js';
 import { Damage } from '../engine/damage.js';
@@ -6,20 +7,22 @@ import type { Report } from '../engine/report.js';
 import { parseReport } from '../engine/report.js';
 import type { Run } from '../engine/run.js';
 import { App } from '../investigate/app.js';
-import { Model } from '../investigate/model.js';
-import { fromHash, toHash } from '../investigate/url.js';
+import { Model, type View } from '../investigate/model.js';
+import { fromHash, notesToHash, toHash } from '../investigate/url.js';
+import { Script } from '../live/script.js';
 import { Session, type Start } from '../live/session.js';
+import { whyDifferent } from '../live/session_recorded.js';
 import { Mistakes, Player, type Simulates } from '../live/session_run.js';
-import { isLesson } from '../tour/lesson.js';
+import { isLesson, withoutNotes } from '../tour/lesson.js';
 import { rehearse } from '../tour/rehearsal.js';
 import { Tour } from '../tour/tour.js';
 import { Watch, type WatchHost } from '../watch/watch.js';
-import { type Address, hashAt, type ViewName, wordsOfScenario } from './address.js';
+import { hashOf, type PageState, type ViewName } from './address.js';
 import type { Appearance } from './appearance.js';
 import { openHelp } from './help.js';
 import { sharePage } from './share.js';
 import { TextEditor } from './text_editor.js';
-import { showToast, type ToastAction } from './toast.js';
+import { showProblem, showToast, type ToastAction } from './toast.js';
 
 // The parts of the page that the frame calls.
 export interface FrameHost {
@@ -31,12 +34,12 @@ export interface FrameHost {
 }
 
 // A run to show. `run` and `report` belong to a recorded run.
-export interface Opening extends Start {
-  run?: Run;
+export interface Opening extends Start, Pick<PageState, 'dropped' | 'origin'> {
   id?: string; // of a run of the start page or a lesson of the tour, for the URL
   moment?: number; // that an embedded page shows at first (µs)
 }
 
+const addressPause = 250; // ms
 const mostServers = 9; // in Watch
 const mostEvents = 300_000; // of a recorded run that opens in Watch
 
@@ -45,11 +48,15 @@ export class Frame implements WatchHost {
   isEmbedded = false;
   hasNames = false;
   investigate: App | undefined;
-  private hash = ''; // of the link that is being opened
+  private options = ''; // of the link that is being opened
   private opening!: Opening;
+  private start!: Start; // the same, or in a lesson the one of its runs that is shown
+  private notes: View['notes'] = [];
   private session: Session | undefined;
   private tour: Tour | undefined;
+  private isShown = false; // false while a run opens, and on other pages
   private addressTimer = 0;
+  private writes = 0; // of the URL
   private entered: { time: number; seq: number } | undefined; // where Investigate was opened
   private visit = 0; // counts the runs and pages that people have opened
   watch: Watch | undefined;
@@ -74,62 +81,72 @@ export class Frame implements WatchHost {
     for (const button of byId('views').querySelectorAll('button'))
       button.addEventListener('click', () => void this.show(button.dataset.view as ViewName));
     document.addEventListener('keydown', (event) => this.key(event));
-    // The router ignores a link to the run that is open, but its options may be new.
-    addEventListener('hashchange', ({ newURL }) => {
-      if (!byId('page').hidden) this.investigate?.model.set(fromHash(new URL(newURL).hash));
-    });
   }
 
   get theme(): Theme {
     return this.host.appearance.theme;
   }
 
-  // Opens a run at the moment and in the view of the address, or where it makes most sense.
-  async open(opening: Opening, address: Partial<Address> = {}): Promise<void> {
+  // Abandons what is being opened. Returns a test for whether the user is still on this visit.
+  beginVisit(): () => boolean {
     const visit = ++this.visit;
-    clearTimeout(this.addressTimer);
+    this.isShown = false;
+    return () => visit === this.visit;
+  }
+
+  // Opens a run as the state says, or else at the moment and in the view that make most sense.
+  async open(opening: Opening, state: PageState = {}): Promise<void> {
+    const isCurrent = this.beginVisit();
     this.opening = opening;
-    this.hash = address.hash ?? '';
+    this.start = { ...opening, end: state.scenario ? state.end : undefined };
+    this.options = state.options ?? '';
+    this.notes = fromHash(this.options).notes!;
     this.session = undefined;
     this.view = 'watch'; // the moment of another run means nothing in this one
     this.watch?.playback.pause();
-    this.isEmbedded = address.isEmbedded ?? false;
+    this.isEmbedded = state.isEmbedded ?? false;
     byId('top').hidden = this.isEmbedded;
     this.tour?.close();
     this.tour = undefined;
-    // The notes of a lesson are about our own Raft.
-    const hasNotes = isLesson(opening.scenario) && !opening.run?.trace.header.raft;
-    if (hasNotes && !this.isEmbedded && await this.openLesson()) return;
+    // The notes of a lesson are about our own Raft, and about the steps as they were written.
+    const hasNotes = isLesson(opening.scenario) && !opening.run?.trace.header.raft &&
+      (state.end === undefined || state.attempt);
+    if (hasNotes && !this.isEmbedded && await this.openLesson(state)) return;
     showTitle(opening.name);
-    const time = address.time ?? (this.isEmbedded ? opening.moment : undefined);
-    await this.show(address.view ?? this.bestView(), time);
-    if (visit !== this.visit) return;
-    const isStarting = address.time === undefined && this.view === 'watch' && !this.isEmbedded;
+    const time = state.time ?? (this.isEmbedded ? opening.moment : undefined);
+    await this.show(state.view ?? this.bestView(), time);
+    if (!isCurrent()) return;
+    const isStarting = state.time === undefined && this.view === 'watch' && !this.isEmbedded;
     if (isStarting && !this.watch!.playback.isStill) this.watch!.toggle();
   }
 
   // Returns false if the lesson has a mistake, and says which. It then opens as an ordinary run.
-  private async openLesson(): Promise<boolean> {
-    const { visit, opening: { file, id, scenario, seed } } = this;
+  private async openLesson(state: PageState): Promise<boolean> {
+    const { notes, visit, opening: { file, id, scenario, seed } } = this;
     const player = new Player(this.host.simulator, file);
     const lesson = await rehearse(player, scenario, seed).catch((problem) => {
       const words = problem instanceof Mistakes ? problem.describe(file) : String(problem);
-      this.showMessage(`The lesson can’t start: ${words}`, { name: 'Close', run: () => {} });
+      showProblem(`The lesson can’t start: ${words}`);
     });
     if (visit !== this.visit) return true;
     if (!lesson) return false;
-    const load = async (text: string, time: number) => {
-      const own = ++this.visit;
-      this.opening = { name: lesson.title, file, id, scenario: text, seed: lesson.seed };
+    const load = async (text: string, time: number, end?: number) => {
+      const isCurrent = this.beginVisit();
+      this.start = { name: lesson.title, file, scenario: text, seed: lesson.seed, end };
       this.session = undefined;
+      this.notes = [];
       await this.show('watch', time);
-      return own === this.visit ? this.session : undefined;
+      return isCurrent() ? this.session : undefined;
     };
-    this.showMessage(''); // it may name a mistake that this version of the file no longer has
     showTitle(lesson.title);
     this.watch ??= new Watch(byId('watch'), this);
-    this.tour = new Tour(lesson, { id, watch: this.watch, player, load });
-    await this.tour.begin();
+    const moved = () => this.moved();
+    const tour = new Tour(lesson, { id, watch: this.watch, player, load, moved });
+    this.tour = tour;
+    await tour.begin(state);
+    if (this.tour !== tour || !this.isShown) return true;
+    [this.notes, this.options] = [notes, state.options ?? ''];
+    if (state.view === 'investigate') await this.show('investigate', state.time);
     return true;
   }
 
@@ -142,7 +159,7 @@ export class Frame implements WatchHost {
   }
 
   private whyNotWatch(): string {
-    const servers = (this.session?.run ?? this.opening.run)?.servers.length ?? 1;
+    const servers = (this.session?.run ?? this.start.run)?.servers.length ?? 1;
     if (servers === 0) return 'This run has no servers to watch.';
     return servers > mostServers ? `Watch shows at most ${mostServers} servers.` : '';
   }
@@ -158,7 +175,8 @@ export class Frame implements WatchHost {
     if (visit !== this.visit) return; // the user has left meanwhile
     if (view === 'watch' && this.whyNotWatch()) return this.refuseWatch();
     this.view = view;
-    this.hash = '';
+    this.options = '';
+    this.isShown = true;
     for (const button of byId('views').querySelectorAll('button'))
       button.setAttribute('aria-pressed', String(button.dataset.view === view));
     await this.writeAddress();
@@ -179,13 +197,18 @@ export class Frame implements WatchHost {
 
   private async showWatch(time: number): Promise<void> {
     if (!this.session) {
-      const session = new Session(this.host.simulator, this.opening);
+      const session = new Session(this.host.simulator, this.start);
       const { visit } = this;
       await session.begin().catch((problem) => this.refuse(problem));
       await session.show(time);
       if (visit !== this.visit) return;
       this.session = session;
-      session.onChange(() => this.session === session && this.scheduleAddress());
+      let { text } = session;
+      session.onChange(() => {
+        if (this.session !== session || session.text === text) return;
+        text = session.text;
+        this.edited();
+      });
       this.watch ??= new Watch(byId('watch'), this);
       this.reveal('watch');
       this.watch.open(session, Math.min(time, session.end));
@@ -197,6 +220,12 @@ export class Frame implements WatchHost {
       const note = this.tour?.refusal ? this.watch!.playback.stop : undefined;
       this.watch!.goTo(note?.time ?? Math.min(time, this.session.end));
     }
+  }
+
+  private edited(): void {
+    if (this.notes.length > 0) showProblem('The run has changed, so its notes were removed.');
+    this.notes = [];
+    this.moved();
   }
 
   // Says what is wrong with a scenario from a file or a link.
@@ -212,30 +241,32 @@ export class Frame implements WatchHost {
     if (!judged || visit !== this.visit) return;
     const { run, report } = judged;
     this.reveal('page');
+    const options = { theme: this.host.appearance.choice, ...fromHash(this.options) };
     if (this.investigate?.model.run !== run) {
       this.investigate?.close();
       const model = new Model(run, report);
-      model.open({ theme: this.host.appearance.choice, ...fromHash(this.hash) });
+      model.open({ ...options, notes: this.notes });
       this.investigate = new App(model, this);
+      model.onChange((changed) => changed.has('notes') && (this.notes = model.view.notes));
+    } else {
+      this.investigate.model.set({ ...this.options ? options : {}, notes: this.notes });
     }
     const { model } = this.investigate;
     if (time !== undefined) model.goTo(run.seqAt(time));
     this.entered = time === undefined ? undefined : { time, seq: model.view.seq };
   }
 
-  // Returns the whole run. If the user has edited it, it ends with the last moment shown and the
-  // liveness phase.
+  // Returns the whole run. If the user has edited it, that is the run of the file that Save writes.
   private async judged(): Promise<{ run: Run; report: Report } | undefined> {
-    const { run, report } = this.opening;
+    const { run, report } = this.start;
     if (run && !this.session?.isEdited) return { run, report: parseReport(report ?? '{}', run) };
     if (!this.session) await this.showWatch(0);
-    return this.session?.isEdited ? this.session.judge() : this.session?.whole();
+    return this.session?.whole();
   }
 
   // Stops, because the page shows something else than a run.
   leave(): void {
-    ++this.visit;
-    clearTimeout(this.addressTimer);
+    this.beginVisit();
     this.watch?.playback.pause();
     this.reveal('');
     byId('top').hidden = true;
@@ -280,7 +311,7 @@ export class Frame implements WatchHost {
 
   help(): void {
     const keys = this.view === 'watch' ? undefined : this.investigate?.keys;
-    openHelp(this.view, this.session?.text ?? this.opening.scenario, this.theme, keys);
+    openHelp(this.view, this.session?.text ?? this.start.scenario, this.theme, keys);
   }
 
   draw(): void {
@@ -304,35 +335,6 @@ export class Frame implements WatchHost {
     this.watch?.layOut();
   }
 
-  private async saved(): Promise<{ name: string; text: string }> {
-    if (this.session && !this.tour) return this.session.save();
-    const text = this.tour?.lesson.story ?? this.opening.scenario;
-    return { name: this.opening.file.split('/').pop()!, text };
-  }
-
-  private async save(): Promise<void> {
-    const { name, text } = await this.saved();
-    saveFile(name, text);
-    const option = this.opening.run?.trace.header.raft ? ', and name its Raft with --raft' : '';
-    this.showMessage(`Saved. Repeat it with: whitewater run ${name}${option}`);
-  }
-
-  private async share(): Promise<void> {
-    const { id, name, run, seed } = this.opening;
-    // A link with the scenario would run it with our Raft, and so show another run.
-    const isForeign = Boolean(run?.trace.header.raft);
-    if (isForeign && !id)
-      return this.showMessage('A link can’t repeat this run. Send the file that you opened.');
-    const time = this.time ?? 0;
-    const place = isForeign ? `run=${id}`
-      : await wordsOfScenario({ name, seed, scenario: (await this.saved()).text });
-    await sharePage(hashAt(place, this.view, time), name, (words) => this.showMessage(words));
-  }
-
-  moved(): void {
-    this.scheduleAddress();
-  }
-
   showMessage(words: string, action?: ToastAction): void {
     showToast(words, action);
   }
@@ -354,29 +356,70 @@ export class Frame implements WatchHost {
     event.preventDefault();
   }
 
-  // -- The URL
-  // -------------------------------------------------------------------------------------
+  // -- The state, and what derives from it --------------------------------------------------------
 
-  // Keeps the run in the URL, so that reloading the page loses nothing.
-  async writeAddress(): Promise<void> {
-    const { opening, session, tour, visit } = this;
-    const { id, name, seed } = opening;
-    const isRecorded = opening.run !== undefined;
-    const scenario = session?.isEdited && !tour ? session.text
-      : id || isRecorded ? undefined : tour?.lesson.story ?? opening.scenario;
-    const place = scenario !== undefined ? await wordsOfScenario({ name, seed, scenario })
-      : id ? `${tour ? 'lesson' : 'run'}=${id}` : '';
-    if (visit !== this.visit || this.isEmbedded) return;
-    const hash = this.view === 'investigate'
-      ? `#${place}${place && '&'}${toHash(this.investigate!.model)}`
-      : tour ? `#${place}` : hashAt(place, 'watch', this.time ?? 0);
-    history.replaceState(null, '', hash);
+  // Describes what the screen shows. open() shows it again.
+  private get state(): PageState {
+    const { opening, session, tour, view } = this;
+    const { dropped, id, name, origin, run, scenario, seed } = opening;
+    const edited = session?.isEdited ? session : undefined;
+    const place: PageState = id ? { [tour ? 'lesson' : 'run']: id } : { dropped };
+    return {
+      name, seed, origin, view, end: edited?.end,
+      ...edited && !tour ? { scenario: edited.text, seed: edited.seed }
+        : { ...place, scenario: id || run ? undefined : scenario },
+      ...tour && { part: tour.index, attempt: edited?.text },
+      ...view === 'watch' ? { time: this.time ?? 0, options: notesToHash(this.notes) }
+        : { options: toHash(this.investigate!.model) },
+    };
   }
 
-  // Browsers limit how often the URL may change.
-  private scheduleAddress(): void {
+  // Returns the scenario as it was opened, with the seed of its run.
+  private get original(): string {
+    return Script.from(this.opening.scenario).set('seed', this.opening.seed).text;
+  }
+
+  async save(): Promise<void> {
+    const { opening, session, state } = this;
+    let text = this.original;
+    // A lesson is saved as a lesson, and a recorded run as it was, unless the user has added steps.
+    if (session && (state.end !== undefined || (state.part === undefined && !opening.run)))
+      ({ text } = await (state.view === 'watch' ? session.save() : session.whole()));
+    const name = opening.file.split('/').pop() || 'run.scenario';
+    saveFile(name, state.attempt ? withoutNotes(text) : text);
+    const option = opening.run?.trace.header.raft ? ', and name its Raft with --raft' : '';
+    this.showMessage(`Saved. Repeat it with: whitewater run ${name}${option}`);
+  }
+
+  // Shares the state with its scenario, because the receiver has neither this file nor its version.
+  private async share(): Promise<void> {
+    const { opening: { file, id, name, run, seed }, original, state } = this;
+    const problem = !state.scenario && run && await whyDifferent(
+      this.host.simulator, run.trace, { file, scenario: original, seed });
+    if (problem && !id)
+      return this.showMessage('A link can’t repeat this run. Send the file that you opened.');
+    const place = problem ? {} : { scenario: state.scenario ?? original, run: '', lesson: '' };
+    const shared = { ...state, ...place, dropped: '', origin: '' };
+    await sharePage(await hashOf(shared), name, (words) => this.showMessage(words));
+  }
+
+  // Keeps the state in the URL, so that reloading the page loses nothing.
+  async writeAddress(): Promise<void> {
+    if (!this.isShown || this.isEmbedded) return;
+    const write = ++this.writes;
+    const hash = await hashOf(this.state);
+    if (write === this.writes && this.isShown && hash !== location.hash)
+      history.replaceState(history.state, '', hash);
+  }
+
+  // Browsers limit how often the URL may change, so a series of moves writes it only at both ends.
+  moved(): void {
+    if (this.addressTimer === 0) void this.writeAddress();
     clearTimeout(this.addressTimer);
-    this.addressTimer = window.setTimeout(() => void this.writeAddress(), 500);
+    this.addressTimer = window.setTimeout(() => {
+      this.addressTimer = 0;
+      void this.writeAddress();
+    }, addressPause);
   }
 }
 

@@ -1,6 +1,7 @@
 // Decides what the page shows: a run, the start page, or the museum of bugs. The URL's hash says
 // so, and the browser's Back button works.
 import { byId } from '../drawing/dom.js';
+import { Script } from '../live/script.js';
 import type { Simulates } from '../live/session_run.js';
 import { BugMenu } from '../start/bug_menu.js';
 import { bugNamed, bugs } from '../start/bugs.js';
@@ -8,10 +9,11 @@ import { Museum } from '../start/museum.js';
 import { healthy, libraryRun, runs, sandbox, type StartRun } from '../start/runs.js';
 import { StartPage } from '../start/start_page.js';
 import { lessons } from '../tour/lessons.js';
-import { type Address, readAddress } from './address.js';
+import { type PageState, stateIn } from './address.js';
 import { Appearance } from './appearance.js';
 import { Frame, type Opening } from './frame.js';
 import { builtInHash } from './own_html.js';
+import { showProblem, showToast } from './toast.js';
 
 export class Router {
   readonly frame: Frame;
@@ -19,13 +21,17 @@ export class Router {
   private readonly start: StartPage;
   private readonly museum: Museum;
   private readonly bugMenu: BugMenu;
-  private place = ''; // what is shown, as part of the hash
+  private readonly origin: string; // identifies what this file holds; '' if that is no run
+  private dropped: Opening | undefined; // the last trace that the user has opened
 
   constructor(
     readonly simulator: Simulates, openFile: (file: File) => void,
     private readonly readRecording: (base64: string) => Promise<Opening>,
     private readonly recorded?: Opening) {
     const { appearance } = this;
+    const header = recorded?.run?.trace.header;
+    this.origin =
+      digest(header ? header.scenario + header.seed + header.fingerprint : builtInHash());
     const showMuseum = () => this.go('museum');
     const openStart = () => this.go('runs');
     const open = (run: StartRun) => this.go(`run=${run.id}`);
@@ -42,52 +48,85 @@ export class Router {
     this.bugMenu = new BugMenu({
       addToRun: (name) => void this.frame.addToRun(name), showRun: open, showMuseum,
     });
-    addEventListener('popstate', () => void this.follow());
+    addEventListener('popstate', () => this.moved());
   }
 
   // Goes to a place and adds it to the browser's history.
   private go(place: string): void {
     history.pushState(null, '', `#${place}`);
-    void this.follow();
+    this.moved();
   }
 
-  // Shows what the URL names, unless it is already shown.
-  async follow(): Promise<void> {
-    const hash = location.hash.length > 1 ? location.hash : builtInHash();
-    const address = await readAddress(hash);
-    const words = new URLSearchParams(hash.replace(/^#/, ''));
-    const lesson = lessons.find(({ id }) => words.has('tour') || id === words.get('lesson'));
-    const place = address.scenario || (address.run ? `run=${address.run}` : '') ||
-      (lesson ? `lesson=${lesson.id}` : '') ||
-      (words.has('bug') ? `bug=${words.get('bug')}` : '') ||
-      (['museum', 'runs'].find((word) => words.has(word)) ?? '');
-    // A file that the user has opened covers the start page without changing `this.place`.
-    if (place !== '' && place !== 'runs' && place === this.place) return;
-    this.place = place;
-    if (place === `run=${libraryRun.id}`) return this.openLibraryRun(address);
-    const opening = this.openingOf(address) ??
-      (lesson && { ...lesson, name: lesson.title, file: `${lesson.id}.scenario` });
-    if (opening) return this.frame.open(opening, address);
-    if (place === '' && this.recorded) return this.frame.open(this.recorded, address);
+  private moved(): void {
+    showToast(''); // it is about the last place
+    this.appearance.choose(this.appearance.choice);
+    this.follow().catch((problem) => showProblem(problem.message));
+  }
+
+  // Shows a file of the user.
+  open(opening: Opening): Promise<void> {
+    if (opening.dropped) this.dropped = opening;
+    return this.frame.open(opening);
+  }
+
+  // Shows what the URL names. If that can't be restored, says why, and shows the file's own run or
+  // the start page instead.
+  async follow(hash = location.hash.length > 1 ? location.hash : ''): Promise<void> {
+    const isCurrent = this.frame.beginVisit();
+    const words = new URLSearchParams((hash || builtInHash()).slice(1));
+    const state = await stateIn(String(words));
+    if (state && words.has('tour')) state.lesson = lessons[0].id;
+    const opening = state && await this.openingOf(state);
+    if (!isCurrent()) return;
+    const problem = this.problemWith(state, opening);
+    if (problem) {
+      showProblem(problem);
+      history.replaceState(history.state, '', '#');
+      if (hash) return this.follow('');
+    }
+    const isElsewhere = ['bug', 'museum', 'runs'].some((word) => words.has(word));
+    const shown = opening ?? (isElsewhere ? undefined : this.recorded);
+    const isOwn = !hash || state?.origin || shown === this.recorded;
+    if (shown && !problem)
+      return this.frame.open({ ...shown, origin: isOwn ? this.origin : '' }, state);
     this.frame.leave();
-    if (words.has('bug') || words.has('museum')) this.museum.show(words.get('bug') ?? undefined);
+    const bug = words.get('bug') ?? undefined;
+    if (bug && !bugNamed(bug)) showProblem(`This page has no bug “${bug}”.`);
+    if (words.has('bug') || words.has('museum')) this.museum.show(bug);
     else this.start.show();
   }
 
-  private async openLibraryRun(address: Address): Promise<void> {
-    const { id, name, recording } = libraryRun;
-    const opening = await this.readRecording(recording);
-    if (this.place === `run=${id}`) await this.frame.open({ ...opening, id, name }, address);
+  // Returns why a state can't be shown, or ''.
+  private problemWith(state: PageState | undefined, opening: Opening | undefined): string {
+    if (!state) return 'This link is cut off or damaged, so its run can’t be opened.';
+    if (state.origin && state.origin !== this.origin)
+      return 'This file has been written again, so the page starts over with its new content.';
+    if (opening) return '';
+    if (state.dropped) return `The address can’t hold ${state.dropped}. Open that file again.`;
+    if (state.lesson !== undefined) return `This page has no lesson “${state.lesson}”.`;
+    return state.run === undefined ? '' : `This page has no run “${state.run}”.`;
   }
 
-  private openingOf({ run: id, name, scenario, seed }: Address): Opening | undefined {
-    if (scenario)
-      return { name: name || 'A shared run', file: 'shared.scenario', scenario, seed: seed || '1' };
-    const knownRuns = [sandbox, healthy, ...runs, ...bugs.map((bug) => bug.run)];
-    const run = knownRuns.find((known) => known.id === id);
-    return run && {
-      name: run.title, id, file: run.file, scenario: run.scenario, seed: run.seed,
-      moment: run.picture.time,
-    };
+  private async openingOf(state: PageState): Promise<Opening | undefined> {
+    const { dropped, name, run: id, scenario } = state;
+    if (scenario) {
+      const seed = state.seed || Script.from(scenario).seed || '1';
+      return { name: name || 'A shared run', file: 'shared.scenario', scenario, seed };
+    }
+    if (dropped) return dropped === this.dropped?.dropped ? this.dropped : undefined;
+    if (id === libraryRun.id)
+      return { ...await this.readRecording(libraryRun.recording), id, name: libraryRun.name };
+    const lesson = lessons.find((known) => known.id === state.lesson);
+    if (lesson) return { ...lesson, name: lesson.title, file: `${lesson.id}.scenario` };
+    const run = [sandbox, healthy, ...runs, ...bugs.map((bug) => bug.run)]
+      .find((known) => known.id === id);
+    return run && { ...run, name: run.title, moment: run.picture.time };
   }
+}
+
+// Returns a few letters that change with the text, or '' for no text.
+function digest(text: string): string {
+  let hash = 0;
+  for (const letter of text) hash = Math.imul(hash ^ letter.codePointAt(0)!, 16777619);
+  return text && (hash >>> 0).toString(36);
 }

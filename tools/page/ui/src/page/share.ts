@@ -2,7 +2,6 @@
 import { saveFile } from '../drawing/dom.js';
 import { pageWith } from './own_html.js';
 
-// `hash` contains the scenario, the seed, and the moment.
 export async function sharePage(
   hash: string, name: string, say: (words: string) => void): Promise<void> {
   if (location.protocol === 'file:') {
@@ -13,9 +12,9 @@ export async function sharePage(
   const link = location.href.replace(/#.*$/, '') + hash;
   try {
     await navigator.clipboard.writeText(link);
-    say('Link copied. It holds the scenario, the seed, and the moment.');
+    say('Link copied. It opens this run as you see it.');
   } catch {
-    history.replaceState(null, '', hash);
+    history.replaceState(history.state, '', hash);
     say('The address bar now has the link to share.');
   }
 }

@@ -12,6 +12,12 @@ const long = 8000; // ms, if there is a button
 
 let timer = 0;
 
+// Shows a message that stays until the user closes it, or until the next one.
+export function showProblem(words: string, action = { name: 'Close', run: () => {} }): void {
+  showToast(words, action);
+  clearTimeout(timer);
+}
+
 export function showToast(words: string, action?: ToastAction): void {
   const toast = byId('toast');
   const hide = () => toast.classList.remove('shown');

@@ -38,10 +38,10 @@ function entryRange(first: number, last: number): string | number {
 
 // Returns the fields of a message, and why it is lost.
 export function messageFacts(run: Run, send: Seq): Fact[] {
-  const { a, term } = run.trace.events;
+  const { a } = run.trace.events;
   const previous = run.details.number(send, 'prev_index');
   return [
-    ['term', term[send] > 0 && term[send]],
+    ['term', run.termOf(send) || false],
     previous === undefined ? ['index', a[send] > 0 && a[send]]
       : ['entries', entryRange(previous + 1, a[send])],
     ...detailFacts(run, send),

@@ -102,9 +102,11 @@ export class Museum {
   }
 
   // Returns a link to the run that fails, with a picture of that moment.
-  private failure({ run, title }: Bug): HTMLElement {
+  private failure({ name, run, title }: Bug): HTMLElement {
     const caption = h('span', { class: 's-caption' });
-    return h('a', { href: `#run=${run.id}`, class: 's-failure' },
+    // Back then returns to this bug.
+    const click = () => history.replaceState(history.state, '', `#bug=${name}`);
+    return h('a', { href: `#run=${run.id}`, class: 's-failure', click },
       this.pictures.add(run, (conflict) => (caption.textContent = conflict?.title ?? '')), caption,
       h('strong', {}, 'Show me how it fails', h('span', { class: 's-hidden' }, `: ${title}`)));
   }

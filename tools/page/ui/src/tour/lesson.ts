@@ -26,11 +26,16 @@ export interface Lesson {
 const taskKeys = ['goal', 'bug', 'hint', 'solution', 'done'];
 const keys = ['lesson', 'hide', 'offer', 'note', 'point', 'start', 'task', ...taskKeys];
 const parts = ['logs', 'stores', 'clients', 'counts', 'timeouts'];
-const steps = ['crash', 'restart', 'pause', 'resume', 'isolate', 'heal', 'clock', 'snapshot',
-  'transfer', 'add', 'remove', 'cut', 'slow', 'drop', 'partition', 'put', 'get', 'cas', 'delete'];
+export const offerable = ['crash', 'restart', 'pause', 'resume', 'isolate', 'heal', 'clock',
+  'snapshot', 'transfer', 'add', 'remove', 'cut', 'slow', 'drop', 'partition', 'put', 'get', 'cas',
+  'delete'];
 
 export function isLesson(scenario: string): boolean {
-  return /^[^\S\n]*#> ?(lesson|note|task):/m.test(scenario);
+  return /^[^\S\n]*#> ?(lesson|note|task):/im.test(scenario);
+}
+
+export function withoutNotes(scenario: string): string {
+  return scenario.replace(/^[^\S\n]*#>.*\n?/gm, '');
 }
 
 export function mistake({ line }: { line: number }, message: string): Mistakes {
@@ -79,7 +84,7 @@ function add(lesson: Lesson, field: Field): void {
   if (key === 'lesson') lesson.title = textOf(field);
   else if (key === 'start') lesson.start = field;
   else if (key === 'hide') lesson.hidden.push(...wordsAmong(field, parts, 'hidden'));
-  else if (key === 'offer') lesson.offers = wordsAmong(field, steps, 'offered');
+  else if (key === 'offer') lesson.offers = wordsAmong(field, offerable, 'offered');
   else if (key === 'note' || key === 'task') {
     if (lesson.task) throw mistake(field, 'the task must be the last note');
     lesson.notes.push({ ...field, fields: [] });

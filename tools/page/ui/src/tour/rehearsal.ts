@@ -1,11 +1,11 @@
 // Asks the simulator where a lesson's notes are in its run, and when a task's goal is reached.
 import { nameOf } from '../engine/names.js';
 import { Script, startedSteps } from '../live/script.js';
-import { type Line, newLine } from '../live/script_lines.js';
+import { isOperation, type Line, newLine } from '../live/script_lines.js';
 import { failedStep, Mistakes, type Played, type Player } from '../live/session_run.js';
 import type { Stop } from '../watch/playback.js';
 import {
-  type Field, fieldOf, type Lesson, mistake, type Note, readLesson, textOf, wordsOf,
+  type Field, fieldOf, type Lesson, mistake, type Note, offerable, readLesson, textOf, wordsOf,
 } from './lesson.js';
 
 // A lesson that is known to work. It has up to three runs, each given as a scenario.
@@ -44,9 +44,19 @@ export async function rehearse(player: Player, text: string, seed: string): Prom
     if (wrong) throw mistake(point, `'${wrong}' is no server, client, or number of an entry`);
   }
   const { notes, start, task } = lesson;
+  if (task && lesson.offers) checkOffers(lesson.offers, typed, start ?? task);
   const stops = notes.map((note) => rehearsal.stopAt(note, played));
   const exercise = task && await rehearsal.exercise(script, task, start ?? task);
   return { ...lesson, seed, stops, story: script.text, exercise };
+}
+
+// Throws Mistakes if the solution has a step that `offer:` withholds from the reader.
+function checkOffers(offers: string[], script: Script, start: Field): void {
+  for (const step of script.steps.filter(({ line }) => line > start.line)) {
+    const verb = step.code.split(/\s+/)[isOperation(step.code) ? 1 : 0];
+    if (offerable.includes(verb) && !offers.includes(verb))
+      throw mistake(step, `the solution has the step '${verb}', but 'offer:' leaves it out`);
+  }
 }
 
 class Rehearsal {

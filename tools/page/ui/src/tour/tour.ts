@@ -3,6 +3,7 @@ import { byId } from '../drawing/dom.js';
 import { Script } from '../live/script.js';
 import type { Session } from '../live/session.js';
 import type { Player } from '../live/session_run.js';
+import type { PageState } from '../page/address.js';
 import type { Guide, Watch } from '../watch/watch.js';
 import { Card, type CardState, pointAt } from './card.js';
 import { fieldOf, textOf, wordsOf } from './lesson.js';
@@ -14,14 +15,15 @@ export interface TourHost {
   readonly watch: Watch;
   readonly player: Player;
   // Shows another run. Returns undefined if the reader has gone elsewhere meanwhile.
-  load(scenario: string, time: number): Promise<Session | undefined>;
+  load(scenario: string, time: number, end?: number): Promise<Session | undefined>;
+  moved(): void; // another note is shown
 }
 
 const longestScene = 5000; // in ms; playback speeds up to reach the next note in this time
 const leap = 500_000; // µs that “Skip ahead” skips
 
 export class Tour implements Guide {
-  private index = 0; // of the note that is shown, or that the run is playing to
+  index = 0; // of the note that is shown, or that the run is playing to
   private mode: 'story' | 'unsolved' | 'solved' = 'story'; // which of the lesson's runs is shown
   private session: Session | undefined; // undefined while another run is loading
   private help: '' | 'hint' | 'solution' = '';
@@ -42,13 +44,16 @@ export class Tour implements Guide {
     }, (index) => void this.goTo(index));
   }
 
-  async begin(): Promise<void> {
+  // Opens the note that a link names, or the task with the steps that the student had added.
+  async begin({ attempt, end, part = 0, time }: PageState): Promise<void> {
     this.host.watch.guide = this;
-    const { hidden, offers } = this.lesson;
+    const { exercise, hidden, notes, offers } = this.lesson;
     this.box.dataset.lesson =
       [...hidden.map((part) => `no-${part}`), offers ? 'few-offers' : ''].join(' ');
     this.box.querySelector('.w-side')?.append(this.card.element);
-    await this.goTo(0);
+    this.index = Math.min(part, notes.length - 1);
+    if (attempt && exercise) await this.load('unsolved', attempt, time ?? exercise.time, end);
+    else await this.goTo(this.index);
     this.card.focus();
   }
 
@@ -126,6 +131,7 @@ export class Tour implements Guide {
     const stop = stops[index];
     this.index = index;
     this.help = '';
+    this.host.moved();
     if (exercise && notes[index] === task)
       return this.load('unsolved', exercise.unsolved, exercise.time);
     if (this.mode !== 'story' || !this.session) await this.load('story', story, stop.time);
@@ -143,17 +149,19 @@ export class Tour implements Guide {
     this.show();
   }
 
-  private async load(mode: Tour['mode'], scenario: string, time: number): Promise<void> {
+  private async load(
+    mode: Tour['mode'], scenario: string, time: number, end?: number): Promise<void> {
     this.session = undefined;
     this.mode = mode;
     this.card.element.dataset.phase = 'moving';
-    const session = await this.host.load(scenario, time);
+    const session = await this.host.load(scenario, time, end);
     if (!session) return;
     this.session = session;
     if (mode === 'story') return;
     session.onChange(() => {
       this.judging = this.judge(session);
     });
+    if (session.isEdited) await this.judge(session);
     this.show();
   }
 

@@ -32,7 +32,7 @@ export interface WatchHost {
   help(): void;
   addBug(): void;
   titleOfBug(name: string): string;
-  moved(): void; // the user has chosen another moment
+  moved(): void; // the picture has come to rest at another moment
   editAsText(line?: number): void;
   // An empty message hides the last one.
   showMessage(words: string, action?: { name: string; run(): void }): void;
@@ -76,6 +76,7 @@ export class Watch {
   private readonly answer: Answer;
   private readonly chips: BugChip[]; // on the stage, and on phones among the steps
   private hasConflict = false; // in the last picture
+  private restedAt = -1; // the time of the last picture that stood still
 
   constructor(private readonly box: HTMLElement, private readonly host: WatchHost) {
     const { playback } = this;
@@ -245,7 +246,6 @@ export class Watch {
     this.gestures.close();
     this.playback.pause();
     this.playback.time = Math.max(0, time);
-    this.host.moved();
     this.draw();
   }
 
@@ -282,9 +282,10 @@ export class Watch {
   layOut(): void {
     if (!this.session || this.section.clientWidth === 0) return;
     const isSmall = this.host.isEmbedded || (isLow.matches && !this.guide);
-    this.box.classList.toggle('embed', isSmall);
+    this.box.classList.toggle('embed', this.host.isEmbedded);
+    this.box.classList.toggle('low', isSmall && !this.host.isEmbedded);
     const style = isSmall ? 'embed' : isNarrow.matches || isLow.matches ? 'phone' : 'wide';
-    const clients = isSmall ? undefined // there are no cards
+    const clients = isSmall ? undefined // no cards lie on the stage
       : this.gestures.clients.anchors(this.section.getBoundingClientRect());
     const hidden = this.guide?.hidden;
     const { hasNames } = this.host;
@@ -312,6 +313,10 @@ export class Watch {
     const { facts, gestures, playback, session } = this;
     if (this.box.hidden || !this.stage.layout) return;
     const { moment } = this;
+    if (!playback.isPlaying && playback.time !== this.restedAt) {
+      this.restedAt = playback.time;
+      this.host.moved();
+    }
     const conflict = playback.isAtConflict ? facts.conflict : undefined;
     const isPast = playback.time < session.end - 1;
     const hidden = this.guide?.hidden;

@@ -1,0 +1,334 @@
+// Tests that the screen, the address, Save, and Share give the same run, in a page on the disk.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { engine } from './engine.mjs';
+import {
+  browser, canonical, draws, open, out, pageOfRun, pageOfText, root, settled, startPage, whitewater,
+} from './support.mjs';
+
+const { readTrace } = await engine();
+const file = startPage('state');
+const lesson = /```scenario\n(#> lesson[^`]*)```/.exec(readFileSync(join(root, 'tools/docs/teaching.md'), 'utf8'))[1];
+let chromium;
+before(async () => (chromium = await browser()));
+after(() => chromium?.close());
+
+const sandbox = () => open(chromium, file, { hash: 'run=sandbox&view=watch&t=1000000' });
+const message = async (page) => (await page.waitForSelector('#toast.shown')).textContent();
+
+// Waits until the page has written its address by itself.
+async function atRest(page) {
+  await settled(page);
+  await page.waitForFunction(() => window.whitewater.router.frame.addressTimer === 0);
+  await page.waitForTimeout(50);
+}
+
+async function reload(page) {
+  await atRest(page);
+  await page.reload();
+  await page.waitForFunction(() => window.whitewater);
+}
+
+let downloads = 0;
+async function download(page, button) {
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.click(button)]);
+  const path = join(out, `state_${++downloads}_${saved.suggestedFilename()}`);
+  await saved.saveAs(path);
+  return path;
+}
+
+// Lists the events up to a time. Runs in the browser, too.
+function eventsUntil(events, time) {
+  const columns = ['time', 'kind', 'node', 'peer', 'term'].map((name) => events[name]);
+  const list = [];
+  for (let seq = 1; seq <= events.count && events.time[seq] <= time; ++seq)
+    list.push(columns.map((column) => column[seq]).join(' '));
+  return list;
+}
+
+// Returns the view, the moment, and the events: up to that moment in Watch, and all in Investigate.
+function screenOf(page) {
+  return page.evaluate(`(() => {
+    const { investigate, session, view, watch } = window.whitewater.router.frame;
+    const isWatch = view === 'watch';
+    const moment = isWatch ? Math.floor(watch.playback.time) : investigate.model.view.seq;
+    const { events } = (isWatch ? session : investigate.model).run.trace;
+    return { view, moment, events: (${eventsUntil})(events, isWatch ? moment : Infinity) };
+  })()`);
+}
+
+// Saves the run, and repeats it on the command line. Returns the exit code and the text.
+async function checkSave(page, note) {
+  const screen = await screenOf(page);
+  const [scenario, trace] = [await download(page, '#save'), join(out, 'state.trace')];
+  const { status } = spawnSync(whitewater, ['run', scenario, '--trace', trace]);
+  const { events } = await readTrace(new Uint8Array(readFileSync(trace)));
+  // In Watch, the file's closing `at` may follow at the very moment that is shown.
+  const count = screen.events.length;
+  assert.deepEqual(eventsUntil(events, Infinity).slice(0, count), screen.events, note);
+  assert.ok(events.count === count || (screen.view === 'watch' && events.time[count + 1] >= screen.moment), note);
+  return { status, text: readFileSync(scenario, 'utf8') };
+}
+
+async function checkShare(page, note) {
+  const screen = await screenOf(page);
+  const other = await open(chromium, await download(page, '#share'), { hash: null });
+  assert.deepEqual(await screenOf(other.page), screen, note);
+  assert.deepEqual(other.problems.errors, []);
+  return other;
+}
+
+async function checkReload(page, note) {
+  const screen = await screenOf(page);
+  await reload(page);
+  assert.deepEqual(await screenOf(page), screen, note);
+}
+
+const act = (page, step) => page.evaluate(async (text) => {
+  const { session, watch } = window.whitewater.router.frame;
+  await watch.change(session.act(text, watch.playback.time));
+}, step);
+
+const moveBy = (page, span) => page.evaluate(async (time) => {
+  const { session, watch } = window.whitewater.router.frame;
+  const goal = Math.max(0, watch.playback.time + time);
+  await session.show(goal);
+  watch.goTo(goal);
+}, span);
+
+async function editText(page, change) {
+  await page.getByRole('button', { name: 'Edit as text' }).click();
+  await page.fill('.w-editor textarea', change(await page.inputValue('.w-editor textarea')));
+  await page.getByRole('button', { name: 'Run it' }).click();
+  await page.waitForSelector('.w-editor', { state: 'hidden' });
+}
+
+async function show(page, view) {
+  await page.click(`[data-view=${view}]`);
+  await page.waitForSelector(`[data-view=${view}][aria-pressed=true]`);
+}
+
+async function drop(page, name, bytes) {
+  await page.evaluate(([title, content]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array(content)], title));
+    document.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, [name, [...bytes]]);
+}
+
+async function writeNote(page, text) {
+  await page.click('#tab-notes');
+  await page.fill('#note', text);
+  await page.click('#inspector-body button.plain');
+  await settled(page);
+}
+const notesOf = (page) => page.evaluate(() => window.whitewater.app.model.view.notes.map(({ text }) => text));
+
+// Does one random thing that a user can do in Watch.
+async function gesture(page, below) {
+  const [server, other] = [1 + below(5), 1 + below(5)];
+  const steps = [
+    `crash n${server}`, `restart n${server}`, `pause n${server}`, `isolate n${server}`, 'heal',
+    `partition n${server} | rest`, `c1 put x ${other}`, 'c2 get x', `clock n${server} +400ms`,
+    `drop any from n${server} n${other} to n${server} n${other} 20%`,
+  ];
+  const moves = [
+    () => moveBy(page, below(700_000)), () => moveBy(page, -below(300_000)),
+    () => page.evaluate(() => window.whitewater.router.frame.watch.undo()),
+    () => editText(page, (text) => text.replace(/^seed .*/m, `seed ${server * other}`)),
+  ];
+  return below(2) === 0 ? act(page, steps[below(steps.length)]) : moves[below(moves.length)]();
+}
+
+for (let seed = 1; seed <= Number(process.env.STATE_SEEDS ?? 2); ++seed)
+  test(`seed ${seed}: after each gesture, the screen, the link, and the saved file agree`, async () => {
+    const numbers = draws(seed);
+    const below = (limit) => numbers.next().value % limit;
+    let tab = await sandbox();
+    for (let round = 1; round <= 10; ++round) {
+      const note = `seed ${seed}, round ${round}`;
+      await show(tab.page, 'watch');
+      await gesture(tab.page, below);
+      if (below(4) === 0) await show(tab.page, 'investigate');
+      await checkSave(tab.page, note);
+      await atRest(tab.page);
+      // Each round opens the link and the shared file. The user goes on in any of the three tabs.
+      const [path, hash] = tab.page.url().slice('file://'.length).split('#');
+      const tabs = [tab, await open(chromium, path, { hash, isExact: true }), await checkShare(tab.page, note)];
+      assert.deepEqual(await screenOf(tabs[1].page), await screenOf(tab.page), note);
+      [tab] = tabs.splice(below(3), 1);
+      for (const other of tabs) await other.close();
+      if (below(3) === 0) await checkReload(tab.page, note);
+      assert.deepEqual(tab.problems.errors, []);
+    }
+    await tab.close();
+  });
+
+test('after a reload, a crashed server stays down in the saved file and in Investigate', async () => {
+  const { page, close } = await sandbox();
+  await act(page, 'c1 put x 1');
+  await act(page, 'crash leader');
+  await moveBy(page, 1_500_000);
+  const { text } = await checkSave(page);
+  await checkReload(page);
+  assert.equal((await checkSave(page)).text, text);
+  await show(page, 'investigate');
+  assert.equal((await checkSave(page)).text, text);
+  await close();
+});
+
+test('a seed from the text editor is shared, and Save has the seed of a recorded run', async () => {
+  const { page, close } = await sandbox();
+  await editText(page, (text) => text.replace(/^seed .*/m, 'seed 77'));
+  await (await checkShare(page)).close();
+  await close();
+  const recorded = await open(chromium, pageOfText('state_seed', 'nodes 3\nawait leader within 2s\n', 6));
+  assert.match((await checkSave(recorded.page)).text, /^seed +6$/m);
+  await recorded.close();
+});
+
+test('a reload returns to the moment of a pause', async () => {
+  const { page, close } = await sandbox();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.keyboard.press(' ');
+  await page.waitForFunction(() => window.whitewater.router.frame.watch.playback.time > 1_020_000);
+  await page.keyboard.press(' ');
+  await checkReload(page);
+  await close();
+});
+
+test('an experiment in which no write gets an answer passes on the command line', async () => {
+  const { page, close } = await sandbox();
+  await editText(page, () => 'nodes 3\nclients 1\nawait leader within 2s\n');
+  for (const step of ['crash n1', 'crash n2', 'c1 put x 1']) await act(page, step);
+  await moveBy(page, 500_000);
+  assert.equal((await checkSave(page)).status, 0);
+  await close();
+});
+
+test('a file that was written again wins over the old address', async () => {
+  const { page, close } = await open(chromium, pageOfText('state_lesson', lesson), { hash: null });
+  await page.waitForSelector('.t-card:has-text("n1 leads.")');
+  pageOfText('state_lesson', lesson.replace('n1 leads.', 'n1 is in charge.'));
+  await reload(page);
+  assert.equal(await page.textContent('.t-words h2'), 'n1 is in charge.');
+  assert.match(await message(page), /written again/);
+  pageOfText('state_lesson', lesson.replace('point: n1', 'point: n7'));
+  await reload(page);
+  assert.match(await message(page), /state_lesson.scenario:12:1: 'n7' is no server/);
+  await act(page, 'crash n2');
+  pageOfText('state_lesson', 'nodes 4\nwait 1s\n');
+  await reload(page);
+  assert.equal(await page.locator('.w-spot[data-node]').count(), 4);
+  await close();
+});
+
+test('a student’s steps are in the address, the shared file, and the saved scenario', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'lesson=replication', isExact: true });
+  await page.click('.t-dots button:last-child');
+  await page.waitForSelector('.t-card[data-phase=task]');
+  await act(page, 'pause n3');
+  await moveBy(page, 200_000);
+  await checkReload(page);
+  assert.ok(await page.isVisible('.t-card[data-phase=task]'));
+  const other = await checkShare(page);
+  assert.ok(await other.page.isVisible('.t-card[data-phase=task]'));
+  const { text } = await checkSave(page);
+  assert.match(text, /^pause +n3$/m);
+  assert.doesNotMatch(text, /#>/);
+  await other.close();
+  await close();
+});
+
+test('a dropped trace can’t be restored, and its note doesn’t move to another run', async () => {
+  const { page, close } = await open(chromium, pageOfRun('two_leaders'));
+  const own = await page.textContent('#title');
+  await drop(page, 'other.trace', readFileSync(canonical('stale_read')));
+  await page.waitForFunction(() => location.hash.includes('other.trace'));
+  await writeNote(page, 'about the other run');
+  await reload(page);
+  assert.match(await message(page), /can’t hold other\.trace/);
+  assert.equal(await page.textContent('#title'), own);
+  assert.deepEqual(await notesOf(page), []);
+  await close();
+});
+
+test('a note survives Watch, a reload, and Share, but not a change of its run', async () => {
+  const { page, close } = await sandbox();
+  await show(page, 'investigate');
+  await writeNote(page, 'look & see');
+  await show(page, 'watch');
+  await reload(page);
+  const other = await checkShare(page);
+  for (const tab of [page, other.page]) {
+    await show(tab, 'investigate');
+    assert.deepEqual(await notesOf(tab), ['look & see']);
+  }
+  await show(page, 'watch');
+  await act(page, 'crash n1');
+  assert.match(await message(page), /notes were removed/);
+  await other.close();
+  await close();
+});
+
+test('a link that is cut off or names nothing gets a message', async () => {
+  const first = await sandbox();
+  await act(first.page, 'crash n1');
+  await atRest(first.page);
+  const link = first.page.url().split('#')[1];
+  await first.close();
+  for (const [hash, words] of [
+    [link.slice(0, -9), /cut off/], [link.slice(0, 20), /cut off/], ['run=nope', /no run “nope”/],
+    ['lesson=nope', /no lesson “nope”/], ['bug=nope', /no bug “nope”/],
+  ]) {
+    const { page, close } = await open(chromium, file, { hash, isExact: true });
+    assert.match(await message(page), words);
+    await close();
+  }
+});
+
+test('a dropped folder gets a message, and the run stays', async () => {
+  const { page, problems, close } = await sandbox();
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [out], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'])
+    await session.send('Input.dispatchDragEvent', { type, x: 300, y: 300, data });
+  assert.match(await message(page), /If it is a folder/);
+  assert.ok(await page.isVisible('#watch'));
+  assert.deepEqual(problems.errors, []);
+  await close();
+});
+
+test('a mistake in a lesson stays on the screen, with its line', async () => {
+  const { page, close } = await sandbox();
+  for (const [text, words] of [
+    [lesson.replace(/#> (\w)/g, (_, first) => `#> ${first.toUpperCase()}`), /a.scenario:1:1: expected/],
+    [lesson.replace('hide: logs clients', 'offer: crash'), /a.scenario:26:1: the solution has the step 'resume'/],
+  ]) {
+    await drop(page, 'a.scenario', Buffer.from(text));
+    await page.waitForFunction((source) => new RegExp(source).test(document.getElementById('toast').textContent), words.source);
+  }
+  await page.waitForTimeout(8500); // other messages go after 8 s
+  assert.ok(await page.isVisible('#toast.shown'));
+  await close();
+});
+
+test('on a phone, Back returns to the bug in the museum, and a reload keeps the theme', async () => {
+  const { page, close } = await open(chromium, file, { hash: 'museum', width: 390, height: 844 });
+  await page.click('#museum .s-theme');
+  const exhibit = page.locator('[id="bug=no_dedup"]');
+  await exhibit.locator('summary').first().click();
+  await exhibit.locator('.s-failure').click();
+  await page.waitForSelector('#watch .w-spot');
+  await reload(page);
+  assert.equal(await page.getAttribute('html', 'data-theme'), 'dark');
+  await page.goBack();
+  await exhibit.waitFor();
+  await settled(page);
+  const { y, height } = await exhibit.boundingBox();
+  assert.ok(y < 844 && y + height > 0, `${y}`);
+  await close();
+});
