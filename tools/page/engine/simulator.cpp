@@ -67,9 +67,10 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
     scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     if (mode == scenarios::ExplainMode::with_explanation)
-        report.faults = test_faults(trace, explanation, [&](const std::vector<sim::Seq>& faults) {
-            return results_without(faults, scenario, options);
-        });
+        report.faults =
+            scenarios::test_faults(trace, explanation, [&](const std::vector<sim::Seq>& faults) {
+                return results_without(faults, scenario, options);
+            });
     Parts parts{"[]", scenarios::report_json(report), fmt::format("{:016x}", result.fingerprint)};
     parts.emplace_back(as_text(ByteView(to_binary(trace))));
     return parts;

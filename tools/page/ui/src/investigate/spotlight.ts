@@ -88,8 +88,8 @@ export class Spotlight {
       if (!fault) return [];
       if (tested?.need !== 'needed') return { fault, tested, seq: 0, node: 0 };
       const seq = tested.acted[0] ?? run.kinds.of('crash').find((crash) => cause[crash] === on);
-      return seq ? { fault, tested, seq, node: node[seq] }
-        : { fault, tested, seq: fault.nodes.length > 0 ? on : 0, node: fault.nodes[0] };
+      if (seq) return { fault, tested, seq, node: node[seq] };
+      return { fault, tested, seq: fault.nodes.length > 0 ? on : 0, node: fault.nodes[0] };
     });
   }
 
