@@ -76,7 +76,7 @@ struct ListedFailure {
     std::string scenario{};       // that of the first run; empty if it concerns the whole campaign
     std::map<std::string, Occurrence> by_scenario{};  // may lack some
     bool may_have_earlier_run = false;                // than `first_run`
-    // If only some of `runs` got as far as `finding`, their number; otherwise 0.
+    // Those of `runs`, without `later_runs`, that got as far as `finding`. 0: all of them.
     std::uint64_t runs_as_far = 0;
 
     // Returns "in 60 runs", or "in 1 of the 60 runs with this cause". Empty if `runs` is 0.

@@ -96,7 +96,9 @@ void add_failure(const ListedFailure& failure, const Occurrence& there, JunitCas
         test.type = name_of(finding.verdict);
     }
     std::string heading = name_of(finding.verdict);
-    if (there.runs > 0) heading += " in " + counted(there.runs, "run");
+    if (there.runs > 0)
+        heading += there.runs == failure.runs ? " " + failure.in_runs()
+                                              : " in " + counted(there.runs, "run");
     if (!there.example.empty()) heading += ", " + there.example;
     std::vector<std::string> lines{heading + ": " + there.sentence, there.command, failure.folder};
     for (const std::string& fact : facts_about(failure, Length::brief)) lines.push_back(fact);

@@ -120,12 +120,14 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         entry.needs = scenarios::main_ingredient_phrases(found.cause.needs);
         // The example is the most harmful run, so the others may have ended before that harm.
         std::uint64_t as_far = 0;
-        for (const FailedRun* failed : found.runs)
-            if (ids_of(*failed).contains(entry.finding.id)) as_far += failed->count;
-        if (as_far >= entry.runs) continue;
-        entry.runs_as_far = as_far;
-        entry.notes.push_back(
-            fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
+        for (const FailedRun* failed : found.runs) {
+            if (!ids_of(*failed).contains(entry.finding.id)) continue;
+            as_far += failed->count;
+            if (!failed->is_later()) entry.runs_as_far += failed->count;
+        }
+        if (as_far < entry.runs)
+            entry.notes.push_back(
+                fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
     }
     add_later_failures(runs_of(causes), entries);
     return entries;
