@@ -67,6 +67,8 @@ struct RunOptions {
     std::function<kv::ApplicationFactory()> application{};
     // If set, run_here() first asks it for the value of `abort`.
     std::function<std::optional<Abort>(const Scenario&, const RunOptions&)> foresee_abort{};
+    // If not 0, the fault that would begin with this event hits nothing. See needed_faults.hpp.
+    sim::Seq inert_fault = 0;
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };
