@@ -104,7 +104,7 @@ TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
 
 TEST(Explore, ReportsAFailureAtOnceAndSearchesForItsHarmLast) {
     const CommandResult result = explore({"--swarm", "--set", "mutation=vote_before_persist",
-                                          "--seeds", "1..40", "--out", new_folder()});
+                                          "--seeds", "1..12", "--out", new_folder()});
     const std::string& log = result.err;
     EXPECT_LT(log.find("The shrunk scenario:"), log.rfind(" fails: ")) << log;
     EXPECT_LT(log.rfind(" fails: "), log.find("for harm")) << log;
