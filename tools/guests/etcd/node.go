@@ -53,7 +53,7 @@ func (s *server) Crash() {
 // So the goroutine's select never has two cases to choose from, and Go's scheduler decides nothing.
 type steppedNode struct {
 	node  raft.Node
-	raw   *raft.RawNode // the RawNode inside node, which the adapter only reads
+	raw   *raft.RawNode // the RawNode inside node, which the adapter reads between two calls
 	inner innerState
 	ticks chan struct{}
 	id    uint64
@@ -75,6 +75,15 @@ func (n *steppedNode) Tick() {
 	n.node.Tick()
 	for len(n.ticks) > 0 { // only this channel has a buffer, so wait could overtake a tick
 		runtime.Gosched()
+	}
+}
+
+// countIdleTick delivers a tick that should only increase a counter. Most calls are such ticks, so
+// they bypass the goroutine, which only has to look if there is work for it to announce.
+func (n *steppedNode) countIdleTick() {
+	n.raw.Tick()
+	if n.raw.HasReady() {
+		n.wait()
 	}
 }
 

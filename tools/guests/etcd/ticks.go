@@ -33,8 +33,12 @@ func (s *server) wakeUp() {
 }
 
 func (s *server) tick() {
+	if stepped, ok := s.node.(*steppedNode); ok && s.nextTick < s.alarm {
+		stepped.countIdleTick()
+	} else {
+		s.node.Tick()
+	}
 	s.nextTick += s.tickInterval
-	s.node.Tick()
 	s.proposeBatch()
 	s.leaveJointConfiguration()
 	s.reportLostSnapshots()
