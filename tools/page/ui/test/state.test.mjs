@@ -66,9 +66,13 @@ async function checkSave(page, note) {
   const [scenario, trace] = [await download(page, '#save'), join(out, 'state.trace')];
   const { status } = spawnSync(whitewater, ['run', scenario, '--trace', trace]);
   const { events } = await readTrace(new Uint8Array(readFileSync(trace)));
+  // After a change of the seed, a step may fail. Watch says so and plays on, but the command stops.
+  const hasFailedStep = await page.evaluate(() =>
+    window.whitewater.router.frame.session?.report.findings.some(({ line }) => line > 0));
+  if (hasFailedStep) assert.notEqual(status, 0, note);
+  const count = hasFailedStep ? Math.min(events.count, screen.events.length) : screen.events.length;
+  assert.deepEqual(eventsUntil(events, Infinity).slice(0, count), screen.events.slice(0, count), note);
   // In Watch, the file's closing `at` may follow at the very moment that is shown.
-  const count = screen.events.length;
-  assert.deepEqual(eventsUntil(events, Infinity).slice(0, count), screen.events, note);
   assert.ok(events.count === count || (screen.view === 'watch' && events.time[count + 1] >= screen.moment), note);
   return { status, text: readFileSync(scenario, 'utf8') };
 }
