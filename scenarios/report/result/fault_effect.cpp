@@ -33,16 +33,19 @@ class FaultReach {
     }
 
     // Returns "lost", "held", "delayed", or "duplicated" if the fault did that to the message whose
-    // delivery or loss is `arrival`. Otherwise returns null.
+    // last event is `arrival`. That is its sending if it never arrives. Otherwise returns null.
     const char* verb_for(const sim::Record& arrival) const {
         const sim::Record& send = trace_.records[arrival.msg - 1];
         if (arrival.seq < start_.seq || send.seq > end_ || !covers(send)) return nullptr;
         const std::string_view label = sim::row_of(start_).label;
         const bool is_cut = label == "cut" || label == "partition";
+        if (arrival.kind == sim::Kind::send)
+            return label == "hold" && holds_all() ? "held" : nullptr;
         if (arrival.kind == sim::Kind::drop) {
             const auto cause = static_cast<sim::DropCause>(arrival.b);
-            const bool is_own = is_cut ? cause == sim::DropCause::cut
-                                       : label == "drop" && cause == sim::DropCause::rule;
+            const bool is_own =
+                is_cut ? cause == sim::DropCause::cut
+                       : (label == "drop" || label == "damage") && cause == sim::DropCause::rule;
             return is_own && arrival.seq < end_ ? "lost" : nullptr;
         }
         // A message that had to wait arrives at the very instant of its release. That also tells
@@ -60,6 +63,12 @@ class FaultReach {
     }
 
   private:
+    bool holds_all() const {
+        using enum sim::DetailKey;
+        const sim::Details details = trace_.details_of(start_.seq);
+        return !details.find(nth) && !details.find(share_ppm) && !details.find(accepted);
+    }
+
     bool covers(const sim::Record& send) const {
         if (const auto* machines = std::get_if<sim::OnMachines>(&fault_))
             return std::holds_alternative<Pause>(machines->fault) &&
@@ -142,12 +151,17 @@ FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
     std::map<std::string, std::set<sim::Seq>> messages;  // by what happened to them
     const sim::Record* example = nullptr;
     std::string verb;
+    std::vector<bool> has_arrived(trace.records.size() + 1);  // by the event that sent it
+    for (const sim::Record& event : trace.records)
+        if (ends_message(event)) has_arrived[event.msg] = true;
     for (const sim::Seq start : fault.events) {
         const std::optional<sim::Fault> injected = sim::fault_of(trace, start);
         if (!injected) continue;
         const FaultReach reach(trace, trace.records[start - 1], *injected);
         for (const sim::Record& event : trace.records) {
-            if (!ends_message(event) || event.msg == 0 || event.msg > failure) continue;
+            const bool is_stuck = event.kind == sim::Kind::send && !has_arrived[event.seq];
+            if (!(ends_message(event) || is_stuck) || event.msg == 0 || event.msg > failure)
+                continue;
             const char* action = reach.verb_for(event);
             if (action == nullptr) continue;
             messages[action].insert(event.msg);
@@ -160,11 +174,15 @@ FaultEffect effect_of(const TestedFault& fault, const sim::Trace& trace,
     const std::size_t count = messages[verb].size();
     FaultEffect effect{fmt::format("{} {} message{}", verb, count, count == 1 ? "" : "s"),
                        {example->msg}};
-    if (example->seq <= failure) effect.events.push_back(example->seq);
-    if (example->kind != sim::Kind::drop) return effect;
+    if (example->seq <= failure && example->seq != example->msg)
+        effect.events.push_back(example->seq);
+    // A client also repeats a request whose answer is only late.
+    const bool is_of_client = is_client(example->node) || is_client(example->peer);
+    if (example->kind != sim::Kind::drop && (!is_of_client || verb == "duplicated")) return effect;
     const sim::Record* retry = retry_of(trace.records[example->msg - 1], trace);
     if (retry != nullptr && retry->seq <= failure)
         effect.events.insert(effect.events.end(), {retry->msg, retry->seq});
+    std::sort(effect.events.begin(), effect.events.end());
     return effect;
 }
 

@@ -18,7 +18,7 @@ namespace whitewater::scenarios {
 namespace {
 
 // The terminal names this many faults of each need, and counts the others.
-constexpr std::size_t most_faults_named = 3;
+constexpr std::size_t most_faults_named = 5;
 
 bool is_step_of_kind(const sim::Record& event, kv::StepKind kind) {
     return has_kind(event, kv::TraceKind::step) && event.label == static_cast<std::uint8_t>(kind);
@@ -50,8 +50,22 @@ bool has_failure(const RunResult& result, const Finding& failure) {
                        [&failure](const Finding& finding) { return finding.id == failure.id; });
 }
 
-// Labels the fault with the result of the run without it.
-void conclude_experiment(TestedFault& fault, const RunResult& without, const Finding& failure) {
+// Returns the line of the last step that began before the event.
+int line_reached(const sim::Trace& trace, sim::Seq event) {
+    int line = 0;
+    for (const sim::Record& record : trace.records)
+        if (record.seq <= event && has_kind(record, kv::TraceKind::step) && record.a != 0)
+            line = static_cast<int>(record.a);
+    return line;
+}
+
+// Labels the fault with the result of the run without it. `last_line` is that of the failure.
+void conclude_experiment(TestedFault& fault, const RunResult& without, const Finding& failure,
+                         int last_line) {
+    // Without `crash n3`, `await n3 is down` may outlast the failure's time, but the steps that
+    // provoke the failure never begin.
+    const int failed_line = without.findings.empty() ? 0 : without.findings.front().where.line;
+    const bool is_derailed = failed_line != 0 && failed_line < last_line;
     // A run that has done all its steps may well be shorter than one that stalled.
     const bool is_complete =
         without.verdict == Verdict::passed || without.verdict == Verdict::vacuous;
@@ -59,7 +73,7 @@ void conclude_experiment(TestedFault& fault, const RunResult& without, const Fin
         without.verdict != Verdict::undecided && without.verdict != Verdict::interrupted;
     if (has_failure(without, failure)) {
         fault.need = Need::not_needed;
-    } else if (is_complete || (is_judged && without.figures.ended > failure.at)) {
+    } else if (is_complete || (is_judged && !is_derailed && without.figures.ended > failure.at)) {
         fault.need = Need::needed;
         if (without.verdict == Verdict::safety || without.verdict == Verdict::not_linearizable)
             fault.instead = without.findings.front().id;
@@ -72,8 +86,9 @@ std::vector<std::string> sentences_for(const std::vector<TestedFault>& faults, N
     for (const TestedFault& fault : faults)
         if (fault.need == need) sentences.push_back(sentence_about(fault));
     if (sentences.size() <= most_faults_named) return sentences;
-    const std::string name =
-        fmt::format("any one of {} of its {} faults", sentences.size(), faults.size());
+    const std::string share =
+        sentences.size() == faults.size() ? "" : fmt::format("{} of ", sentences.size());
+    const std::string name = fmt::format("any one of {}its {} faults", share, faults.size());
     return {sentence_about({.name = name, .need = need})};
 }
 
@@ -102,9 +117,10 @@ std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanat
     // The trace of a run that has killed its process has no fingerprint.
     const bool is_same_run = trace.fingerprint == 0 || trace.fingerprint == results[0].fingerprint;
     if (!is_same_run || !has_failure(results[0], failure)) return {};
+    const int last_line = line_reached(trace, failure.event);
     for (std::size_t i = 1; i < results.size(); ++i) {
         TestedFault& fault = *order[i - 1];
-        conclude_experiment(fault, results[i], failure);
+        conclude_experiment(fault, results[i], failure, last_line);
         if (fault.need == Need::needed)
             fault.effect = effect_of(fault, trace, explanation, failure.event);
     }

@@ -42,6 +42,14 @@ function resultWithout(text, line, options) {
   }
 }
 
+// Returns true if the result's failed step precedes the failure: the steps up to it don't cause that.
+function isDerailed(text, { findings: [{ line }] }, failure, options) {
+  if (!line) return false;
+  const head = text.split('\n').slice(0, line).join('\n');
+  const { findings } = JSON.parse(call('run', saved(head), '--json', ...options).stdout.split('\n')[0]);
+  return !findings.some(({ id, event }) => id === failure.id && event === failure.event);
+}
+
 // Returns the program's label and our own for each fault that has a line.
 function labelsOf(source, options = []) {
   const text = source.replace(/^must .*/m, '');
@@ -53,7 +61,8 @@ function labelsOf(source, options = []) {
     if (!line) return { need, sentence };
     const result = resultWithout(text, line, options);
     if (result.findings.some(({ id }) => id === failure.id)) return { need, sentence, own: 'not needed' };
-    const isPast = ['passed', 'vacuous'].includes(result.verdict) || result.simulated_us > failure.at_us;
+    const isPast = ['passed', 'vacuous'].includes(result.verdict) ||
+      (result.simulated_us > failure.at_us && !isDerailed(text, result, failure, options));
     return { need, sentence, own: isPast ? 'needed' : 'unknown' };
   });
 }
@@ -115,6 +124,14 @@ test('a step that undoes an inert fault does nothing, and a repair is no fault',
 
 test('a fault is unknown if the run ends before the failure without it', () => {
   assert.deepEqual(needsOf(staleRead('crash n3\nexpect n3 is down\nrestart n3')), ['unknown', 'needed']);
+  assert.deepEqual(needsOf(staleRead('crash n3\nawait n3 is down within 1s\nrestart n3')), ['unknown', 'needed']);
+});
+
+test('a fault shows a reply that it holds to the end, damages, or delays, and the retry', () => {
+  for (const fault of ['hold reply from n1 to c1', 'damage reply #1 from n1 to c1', 'delay reply from n1 to c1 by 400ms']) {
+    const { faults } = reportOfText(`nodes 3\nmutation no_dedup\nelect n1\n${fault}\nc1 append x a\nwait 1s\n`);
+    assert.ok(faults[0].acted.length >= 3, JSON.stringify(faults));
+  }
 });
 
 test('an inert partition still ends the one before it', () => {

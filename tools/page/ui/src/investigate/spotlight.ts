@@ -16,7 +16,7 @@ export interface FeaturedFault {
   node: number; // that server, or the message's sender
 }
 
-const mostFeatured = 3; // of the needed faults; the others keep their color in the common rows
+const mostFeatured = 5; // of the needed faults; the others keep their color in the common rows
 const mostEventsSearched = 5000;
 
 export class Spotlight {
@@ -51,7 +51,8 @@ export class Spotlight {
     this.faults = this.isEmpty ? [] : this.featuredFaults(report);
     const acted = this.faults.map(({ tested }) => tested?.acted ?? []);
     const ends = acted.flat().filter((seq) => run.kindName(seq) !== 'send');
-    this.retries = acted.flatMap((seqs) => seqs[3] ?? []);
+    this.retries = acted.flatMap((seqs) =>
+      seqs.filter((seq) => run.kindName(seq) === 'deliver' && run.trace.events.msg[seq] !== seqs[0]));
     this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input, ...ends]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
