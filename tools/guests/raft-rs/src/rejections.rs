@@ -11,7 +11,7 @@ use crate::promises::require;
 /// The server that such a change would add. No scenario has it.
 const REJECTED_ID: u64 = 66;
 /// The context of its entry. The store keeps one byte of a context.
-const CONTEXT: [u8; 1] = [b'R'];
+const CONTEXT: [u8; 1] = *b"R";
 
 impl Adapter {
     /// Proposes a change that never takes effect. So a follower may forward it, unlike a planned

@@ -1,10 +1,8 @@
 //! Builds an adapter and runs Whitewater on it, from `cargo test`.
 
 use std::error::Error;
-use std::ffi::c_int;
 use std::fs::{self, File};
 use std::ops::RangeInclusive;
-use std::os::fd::AsRawFd;
 use std::path::{Path, PathBuf};
 use std::process::{self, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
@@ -168,12 +166,9 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8_lossy(bytes).into()
 }
 
-/// Locks the folder until the result is dropped. `File::lock` would need Rust 1.89.
+/// Locks the folder until the result is dropped.
 fn lock(folder: &Path) -> io::Result<File> {
-    const LOCK_EX: c_int = 2;
-    unsafe extern "C" {
-        safe fn flock(file: c_int, operation: c_int) -> c_int;
-    }
     let file = File::open(folder)?;
-    if flock(file.as_raw_fd(), LOCK_EX) == 0 { Ok(file) } else { Err(io::Error::last_os_error()) }
+    file.lock()?;
+    Ok(file)
 }
