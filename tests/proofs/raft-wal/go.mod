@@ -1,6 +1,6 @@
 module proof
 
-go 1.25
+go 1.27
 
 require (
 	github.com/hashicorp/raft v1.7.3

@@ -1,6 +1,6 @@
 module etcd_server_adapter
 
-go 1.26.0
+go 1.27
 
 require (
 	go.etcd.io/etcd/api/v3 v3.7.5

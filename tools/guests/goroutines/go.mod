@@ -1,6 +1,6 @@
 module example
 
-go 1.25
+go 1.27
 
 // Editors, vet, `go doc`, and a plain `go test` need these two lines. `whitewater-go build` and
 // `whitewater-go test` can provide the module themselves.

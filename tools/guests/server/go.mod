@@ -1,6 +1,6 @@
 module server
 
-go 1.25
+go 1.27
 
 // The Raft and its store
 require example v0.0.0

@@ -1,3 +1,5 @@
 module whitewater
 
+// The kit needs Go 1.27, but go refuses a module whose dependency names a later version than its
+// own. This line lets older modules require the kit, such as a course's, or an old commit's.
 go 1.19

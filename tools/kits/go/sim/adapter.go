@@ -30,9 +30,9 @@
 // guests/goroutines is a complete adapter.
 //
 // The build works in module and in GOPATH mode, and keeps the GODEBUG defaults of your module. For
-// example, with "go 1.22" in go.mod, or in GOPATH mode, a tick that nobody has read survives
-// Timer.Reset, as it does with `go build`. Go 1.27 no longer has these old timers. The exception is
-// rand.Seed, which never has an effect, as in any module from Go 1.24 on.
+// example, with "go 1.20" in go.mod, or in GOPATH mode, recover returns nil after panic(nil), as it
+// does with `go build`. The exception is rand.Seed, which never has an effect, as in any module
+// from Go 1.24 on.
 //
 // Computing takes no simulated time. All random numbers follow the seed, even those of crypto/rand.
 // A loop that computes for 3 seconds is reported with its stack. With a newer Go than it supports,

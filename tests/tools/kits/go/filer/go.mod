@@ -1,6 +1,6 @@
 module filer
 
-go 1.25
+go 1.27
 
 require whitewater v0.0.0
 

@@ -1,7 +1,7 @@
 // This name lets it import the kit's internal packages.
 module whitewater/sockets
 
-go 1.25
+go 1.27
 
 require whitewater v0.0.0
 

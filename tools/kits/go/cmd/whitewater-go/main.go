@@ -24,7 +24,7 @@ usage: whitewater-go build [-o FILE] [-tags A,B] [PACKAGE | FILE.go...]
 
 The first three run the go command here, with the module "whitewater" and the build tag
 "whitewater". If the adapter imports whitewater/sim, the build gets a runtime that simulates
-goroutines, which needs Go 1.25 or later. Neither your installation of Go nor your go.mod changes.
+goroutines, which needs Go 1.27 or later. Neither your installation of Go nor your go.mod changes.
 GOFLAGS sets other flags, such as -trimpath=false for a debugger.
 
 "lab" builds the program OUT for the solution of MIT's Raft lab in the folder PACKAGE. It recognizes

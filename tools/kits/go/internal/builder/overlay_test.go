@@ -88,8 +88,8 @@ func TestHookFollowsCodeToAnotherFile(t *testing.T) {
 
 func TestOnlyAnOldGoIsRefusedForItsVersion(t *testing.T) {
 	for version, isRefused := range map[string]bool{
-		"go1.3": true, "go1.19.8": true, "go1.24.9": true,
-		"go1.25": false, "go1.26.3 X:nodwarf5": false, "go1.28rc1": false, "devel go1.30-0a": false,
+		"go1.3": true, "go1.19.8": true, "go1.26.9": true,
+		"go1.27": false, "go1.27.3 X:nodwarf5": false, "go1.28rc1": false, "devel go1.30-0a": false,
 	} {
 		err := toolchain{GOVERSION: version}.require(oldestGo, "it")
 		if (err != nil) != isRefused || isRefused && !strings.Contains(err.Error(), version) {

@@ -15,7 +15,7 @@ import (
 )
 
 // The minor versions of Go 1 with which we have tested the simulation
-const oldestGo, newestGo = 25, 27
+const oldestGo, newestGo = 27, 27
 
 //go:embed _selftest/main.go
 var selfTest []byte
@@ -36,8 +36,8 @@ func (b *Build) changeRuntime() error {
 	}
 	if err != nil {
 		return fmt.Errorf("%s can't simulate goroutines, because %v\n"+
-			"Use Go 1.%d to 1.%d, for example with GOTOOLCHAIN=go1.%[4]d.0, or update Whitewater.",
-			b.toolchain.GOVERSION, err, oldestGo, newestGo)
+			"Use Go 1.%d, for example with GOTOOLCHAIN=go1.%[3]d.0, or update Whitewater.",
+			b.toolchain.GOVERSION, err, newestGo)
 	}
 	return nil
 }

@@ -80,7 +80,8 @@ func wwStopWaiting(gp *g) {
 		list.head, list.tail, list.notify = nil, nil, list.wait.Load()
 	default:
 		for waiter := gp.waiting; waiter != nil; waiter = waiter.waitlink {
-			channel, first := wwDetach(waiter), waiter
+			waiter.elem.set(nil) // it points into the goroutine's stack
+			channel, first := waiter.c.get(), waiter
 			for first.prev != nil {
 				first = first.prev
 			}
