@@ -9,7 +9,7 @@
     <dependency>
       <groupId>com.puppycrawl.tools</groupId>
       <artifactId>checkstyle</artifactId>
-      <version>10.26.1</version>
+      <version>14.6.0</version>
       <exclusions>
         <exclusion>
           <groupId>org.apache.maven.doxia</groupId>
@@ -26,7 +26,7 @@
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>
-      <version>1.28.0</version>
+      <version>2.0.0</version>
       <classifier>all-deps</classifier>
       <exclusions>
         <exclusion>
@@ -37,9 +37,14 @@
     </dependency>
     <!-- For the tests among the checked files. -->
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>2.0.20</version>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
-      <version>5.12.1</version>
+      <version>6.1.3</version>
     </dependency>
   </dependencies>
 </project>

@@ -18,10 +18,9 @@ final class Mistakes {
 
   static void failsInFuture(Host host) {
     host.newExecutor()
-        .submit(
-            () -> {
-              throw new IllegalStateException("entry 7 is missing");
-            });
+        .submit(() -> {
+          throw new IllegalStateException("entry 7 is missing");
+        });
   }
 
   static void failsAsync(Host host) {

@@ -88,21 +88,19 @@ final class Channel implements NetworkChannel {
     inbound
         .completion
         .thenAccept(response -> respond.accept(response.data()))
-        .exceptionally(
-            thrown -> {
-              host.fail(thrown);
-              return null;
-            });
+        .exceptionally(thrown -> {
+          host.fail(thrown);
+          return null;
+        });
     client.handle(inbound);
   }
 
   /** Returns true if the exception arose while {@link #answer} encoded a response. */
   static boolean isFromEncoding(Throwable thrown) {
     return Stream.of(thrown.getStackTrace())
-        .anyMatch(
-            frame ->
-                frame.getClassName().equals(Channel.class.getName())
-                    && frame.getMethodName().equals("answer"));
+        .anyMatch(frame ->
+            frame.getClassName().equals(Channel.class.getName())
+                && frame.getMethodName().equals("answer"));
   }
 
   /**

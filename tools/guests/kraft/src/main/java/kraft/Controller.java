@@ -60,13 +60,12 @@ final class Controller implements RaftClient.Listener<byte[]> {
   void takeSnapshot() {
     client
         .createSnapshot(applied, 0)
-        .ifPresent(
-            writer -> {
-              try (writer) {
-                writer.append(List.of(host.state(applied.offset())));
-                writer.freeze();
-              }
-            });
+        .ifPresent(writer -> {
+          try (writer) {
+            writer.append(List.of(host.state(applied.offset())));
+            writer.freeze();
+          }
+        });
   }
 
   @Override

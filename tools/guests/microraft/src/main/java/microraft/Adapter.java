@@ -125,10 +125,9 @@ public final class Adapter implements Server {
   @Override
   public void changeMembers(List<Member> wanted, boolean isJoint) {
     Step.towards(wanted, node, host.start())
-        .ifPresent(
-            step ->
-                node.changeMembership(
-                    step.server(), step.mode(), node.getCommittedMembers().getLogIndex()));
+        .ifPresent(step ->
+            node.changeMembership(
+                step.server(), step.mode(), node.getCommittedMembers().getLogIndex()));
   }
 
   @Override
