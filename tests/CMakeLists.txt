@@ -16,12 +16,13 @@ set(commands ${tests}/tools/whitewater)
 set(whitewater $<TARGET_FILE:whitewater>)
 set(with_rust ${PROJECT_SOURCE_DIR}/tools/dev/with-rust)
 set(with_jvm ${PROJECT_SOURCE_DIR}/tools/dev/with-jvm)
+set(with_python ${PROJECT_SOURCE_DIR}/tools/dev/with-python)
 
 # Running mutants takes too long for a test. This only checks that those named in lists still exist.
 whitewater_script(Tree.EquivalentMutantsExist source COMMAND tools/dev/mutants/run --list)
 whitewater_script(Tree.HasNoCircles source COMMAND ${tests}/source/circles)
 whitewater_script(Tree.IsDescribed source COMMAND ${tests}/source/folders)
-whitewater_script(lint linters TIER ci COMMAND ${tests}/source/lint/check
+whitewater_script(lint linters TIER ci COMMAND ${with_python} ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
 whitewater_script(lint/plain linters COMMAND ${tests}/source/lint/plain)
 whitewater_script(changed source TIER ci COMMAND ${tests}/source/changed ${PROJECT_BINARY_DIR})
@@ -33,14 +34,16 @@ whitewater_script(manual/links manual/text
   COMMAND ${tests}/source/manual/links ${PROJECT_SOURCE_DIR})
 whitewater_script(manual/tables manual/text
   COMMAND ${tests}/source/manual/tables ${whitewater})
-set(check TIER ci COMMAND ${with_rust} ${with_jvm} ${tests}/source/manual/commands ${whitewater})
+set(check TIER ci
+  COMMAND ${with_rust} ${with_jvm} ${with_python} ${tests}/source/manual/commands ${whitewater})
 whitewater_script(manual/commands/README manual/guides/README ${check} README.md)
 foreach(guide start failures properties replay-page ci libraries two-versions histories teaching
     your-raft c cpp go rust jvm python storage checks findings)
   whitewater_script(manual/commands/${guide} manual/guides/${guide} ${check} tools/docs/${guide}.md)
 endforeach()
 whitewater_script(manual/clean_clone manual TIER all
-  COMMAND ${with_rust} ${tests}/source/manual/commands --build PROPERTIES PROCESSORS 2)
+  COMMAND ${with_rust} ${with_python} ${tests}/source/manual/commands --build
+  PROPERTIES PROCESSORS 2)
 whitewater_script(manual/planted manual/text COMMAND ${tests}/source/manual/planted)
 whitewater_script(manual/site manual/site TIER ci
   COMMAND sh -c "tools/docs/site/build && tests/source/manual/links build/site"
@@ -183,7 +186,7 @@ whitewater_script(libraries/kraft libraries/kraft TIER ci COMMAND ${with_jvm}
 # The kit for Python
 foreach(part Examples Simulation Protocol Errors Projects)
   whitewater_script(python/${part} kits/python TIER ci
-    COMMAND ${tests}/tools/kits/python/check ${whitewater} ${part})
+    COMMAND ${with_python} ${tests}/tools/kits/python/check ${whitewater} ${part})
 endforeach()
 
 # These are the short runs of each kit, for a change of the core.
@@ -201,7 +204,8 @@ whitewater_script(same_search kits/together TIER ci COMMAND ${with_rust} ${with_
 whitewater_script(init/files project TIER ci
   COMMAND ${commands}/project/init/check ${whitewater} Files Kinds Skeletons)
 whitewater_script(init/go kits/go TIER ci COMMAND ${commands}/project/init/check ${whitewater} Go)
-whitewater_script(github project TIER ci COMMAND ${tests}/tools/github/check ${whitewater})
+whitewater_script(github project TIER ci
+  COMMAND ${with_python} ${tests}/tools/github/check ${whitewater})
 
 # No command loses its verdict or says nothing if its output is full or closed.
 whitewater_script(output tools

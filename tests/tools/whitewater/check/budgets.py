@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """--budget counts processor time, and an undecided check gives only advice that applies."""
 import os
 import signal

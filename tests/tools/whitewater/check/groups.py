@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Leaders of two Raft groups are no violation, however a line names its group."""
 import unittest
 

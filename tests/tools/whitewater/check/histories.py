@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Histories in other people's forms get the right verdict, or an error that says what to do."""
 import json
 import unittest

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Logs of servers get the same verdict in every style, and healthy ones raise no alarm."""
 import json
 import unittest

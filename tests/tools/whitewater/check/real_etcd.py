@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """The logs of three etcd servers on loopback pass, although their leaders are killed."""
 import contextlib
 import os

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """What a reply says about the state counts, and a violation shows how its values differ."""
 import unittest
 

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """A table is undecided if, and only if, the spaces that were trimmed could change its verdict."""
 import json
 import unittest

@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """Random histories with known verdicts, written in random styles, never get a wrong verdict."""
 import json
 import os

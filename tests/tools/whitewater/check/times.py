@@ -1,4 +1,4 @@
-#!/usr/bin/python3 -B
+#!/usr/bin/env -S python3 -B
 """A history doesn't pass because its times were rounded, and clocks that differ decide nothing."""
 import unittest
 

@@ -3,12 +3,11 @@ import inspect
 import reprlib
 import struct
 from enum import Enum
-from typing import Any, NoReturn, TypeVar
+from typing import Any, NoReturn
 
 from ._mistakes import mistake
 from ._pipe import ZERO, pack, sized
 
-T = TypeVar("T")
 NUMBER_LIMIT = 1 << 61
 ADD_ONE_HINT = "if your log begins at index 0, add 1 to each index"
 
@@ -23,7 +22,7 @@ def wrong(name: str, value: object, remedy: str) -> NoReturn:
     mistake(f"{name} is {shown}; {remedy}")
 
 
-def instance(name: str, value: object, kind: type[T]) -> T:
+def instance[T](name: str, value: object, kind: type[T]) -> T:
     if isinstance(value, kind):
         return value
     wanted = ("" if kind.__module__ == "builtins" else "whitewater.") + kind.__name__
@@ -32,7 +31,7 @@ def instance(name: str, value: object, kind: type[T]) -> T:
     wrong(name, value, f"make it a {wanted}")
 
 
-def while_running(part_of_server: T | None) -> T:
+def while_running[T](part_of_server: T | None) -> T:
     if part_of_server is None:
         raise RuntimeError("no server is running; move this call into a method of your Server")
     return part_of_server

@@ -74,15 +74,15 @@ class Loop(asyncio.BaseEventLoop):
     def is_running(self) -> bool:
         return asyncio._get_running_loop() is self
 
-    def call_soon(self, callback: Callable[..., object], *args: Any,
-                  context: Context | None = None) -> asyncio.Handle:
+    def call_soon[*Ts](self, callback: Callable[[*Ts], object], *args: *Ts,
+                       context: Context | None = None) -> asyncio.Handle:
         self.ready.append(asyncio.Handle(callback, args, self, context))
         return self.ready[-1]
 
     call_soon_threadsafe = call_soon
 
-    def call_at(self, when: float, callback: Callable[..., object], *args: Any,
-                context: Context | None = None) -> asyncio.TimerHandle:
+    def call_at[*Ts](self, when: float, callback: Callable[[*Ts], object], *args: *Ts,
+                     context: Context | None = None) -> asyncio.TimerHandle:
         timer = asyncio.TimerHandle(when, callback, args, self, context)
         heapq.heappush(self.timers, (when, next(serial_numbers), timer))
         return timer
@@ -96,7 +96,8 @@ class Loop(asyncio.BaseEventLoop):
         task.add_done_callback(self.ended.append)
         return task
 
-    def add_signal_handler(self, sig: int, callback: Callable[..., object], *args: Any) -> None:
+    def add_signal_handler[*Ts](self, sig: int, callback: Callable[[*Ts], object],
+                                *args: *Ts) -> None:
         """Does nothing, because a simulated server gets no signals."""
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:

@@ -53,7 +53,7 @@ def install() -> None:
     sys.stdout = sys.stderr = io.TextIOWrapper(
         Trace(2, "w", closefd=False), "utf-8", "backslashreplace", write_through=True)
     # LogRecord.relativeCreated counts from _startTime, which logging has taken from the real clock.
-    setattr(logging, "_startTime", time.time_ns() if sys.version_info >= (3, 13) else time.time())
+    setattr(logging, "_startTime", time.time_ns())
     logging.root.setLevel(logging.INFO)
     setattr(logging.Logger, "callHandlers", log)
     # The interpreter calls this for a coroutine that was never awaited, whatever the filters say.

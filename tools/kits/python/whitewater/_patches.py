@@ -100,7 +100,7 @@ def install() -> None:
     methods: dict[str, Any] = gc.get_referents(vars(datetime.datetime))[0]
     methods["now"] = methods["utcnow"] = classmethod(
         lambda cls, tz=None: cls.fromtimestamp(now(), tz))
-    # From Python 3.15 on, date.today() no longer calls time.time().
+    # date.today() doesn't call time.time().
     methods = gc.get_referents(vars(datetime.date))[0]
     methods["today"] = classmethod(lambda cls: cls.fromtimestamp(now()))
-    sys._clear_type_cache()
+    sys._clear_internal_caches()

@@ -4,9 +4,8 @@ import signal
 import struct
 from collections.abc import Callable, Iterable
 from os import fork  # the kit later forbids os.fork
-from typing import NoReturn, TypeVar
+from typing import NoReturn
 
-T = TypeVar("T")
 pack = struct.Struct("<Q").pack
 ZERO = pack(0)  # also an empty list or text
 HEAD = struct.Struct("<Ic")  # the size of a frame, which includes its letter, and that letter
@@ -49,7 +48,7 @@ class Fields:
         self.position += size
         return self.content[self.position - size:self.position]
 
-    def many(self, read_one: Callable[[], T]) -> list[T]:
+    def many[T](self, read_one: Callable[[], T]) -> list[T]:
         return [read_one() for _ in range(self.number())]
 
     def pairs(self) -> dict[int, int]:
