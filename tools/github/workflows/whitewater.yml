@@ -22,6 +22,15 @@ jobs:
         uses: actions/setup-go@v7
         with:
           go-version: '1.27'
+      - if: hashFiles('tests/whitewater/*.py') != ''
+        uses: actions/setup-python@v7
+        with:
+          python-version: '3.15'
+      - if: hashFiles('**/pom.xml', '**/build.gradle*') != ''
+        uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: '25'
       - uses: ./.github/actions/whitewater
         with:
           archive: ''  # fill in the URL or the path of a release's archive
