@@ -2,7 +2,7 @@
 #
 # A project that includes this one, with FetchContent or add_subdirectory(), builds only the targets
 # that it uses, without our tests and warnings. It needs Boost only for the program.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(whitewater VERSION 0.7.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -34,7 +34,7 @@ function(whitewater_layer name)
   endforeach()
   add_library(whitewater_${name} STATIC ${sources} ${ARG_GENERATED})
   add_library(whitewater::${name} ALIAS whitewater_${name})
-  target_compile_features(whitewater_${name} PUBLIC cxx_std_20)
+  target_compile_features(whitewater_${name} PUBLIC cxx_std_23)
   target_include_directories(whitewater_${name} PUBLIC
     $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}> $<INSTALL_INTERFACE:include/whitewater>)
   target_link_libraries(whitewater_${name}

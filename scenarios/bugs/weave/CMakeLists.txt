@@ -2,7 +2,7 @@
 # they change. A program that links whitewater::planted_bugs gets this copy, because the linker
 # prefers object files to the libraries. Any other program gets the clean sources and no bugs.
 add_executable(whitewater_weave weave.cpp)
-target_compile_features(whitewater_weave PRIVATE cxx_std_20)
+target_compile_features(whitewater_weave PRIVATE cxx_std_23)
 target_compile_options(whitewater_weave PRIVATE -O0)
 set_target_properties(whitewater_weave PROPERTIES OUTPUT_NAME weave)
 
