@@ -176,11 +176,15 @@ struct LeaderCount {
     friend bool operator==(const LeaderCount&, const LeaderCount&) = default;
 };
 
-// "A is follower": every node in A has this role.
+// "A is follower": every node in A has this role. "A is voter on B": it votes in the configuration
+// that each server in B uses, committed or not.
 struct HasRole {
     Selector who;
     Role role = Role::leader;
-    Syntax syntax() { return {"n1 is leader", {&who, "is", &role}}; }
+    std::optional<Selector> on{};  // only for Role::voter
+    Syntax syntax() {
+        return {"n1 is leader", {&who, "is", &role, Syntax::OptionalNodes{"on", &on}}};
+    }
     friend bool operator==(const HasRole&, const HasRole&) = default;
 };
 
@@ -278,10 +282,14 @@ struct LoadDone {
     friend bool operator==(const LoadDone&, const LoadDone&) = default;
 };
 
-// "members = A": the committed configuration's voters are exactly A.
+// "members = A [on B]": the voters are exactly A, in the committed configuration or else in the one
+// that each server in B uses.
 struct MembersAre {
     Selector who;
-    Syntax syntax() { return {"members = n1 n2 n3", {"members", "=", &who}}; }
+    std::optional<Selector> on{};
+    Syntax syntax() {
+        return {"members = n1 n2 n3", {"members", "=", &who, Syntax::OptionalNodes{"on", &on}}};
+    }
     friend bool operator==(const MembersAre&, const MembersAre&) = default;
 };
 

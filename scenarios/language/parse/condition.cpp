@@ -198,7 +198,12 @@ class ConditionParser {
             const std::string& word = line_.peek().text;
             if (read_address(word).letter != 0 || line_.scope().bound_on(word) > 0)
                 line_.fail_here(fmt::format("expected a role; write '{} is leader'", word));
-            return HasRole{std::move(who), line_.word<Role>()};
+            HasRole test{std::move(who), line_.word<Role>()};
+            if (line_.is("on") && test.role != Role::voter)
+                line_.fail_here(
+                    "'on' can only follow 'is voter'; a server has no opinion on other roles");
+            if (line_.accept("on")) test.on = parse_subject(line_, follow_);
+            return test;
         }
         refuse_comparison();
         // Without "is", only `leader` and `leader among A` are conditions.

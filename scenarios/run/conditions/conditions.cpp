@@ -56,6 +56,11 @@ struct Evaluator {
     }
 
     bool operator()(const HasRole& test) const {
+        if (test.on)
+            return holds_on(*test.on, test.who, [&](const raft::Configuration& used, NodeSet who) {
+                const NodeSet voting = who & used.voters();
+                return Evaluation::is_any(test.who) ? !voting.is_empty() : voting == who;
+            });
         if (test.role == Role::voter) return are_voters(test.who);
         evaluation.needs(test.who, test.role == Role::down ? Running::none : Running::all);
         const auto fits = [&](NodeId id) { return role_of(cluster.view(id)) == test.role; };
@@ -66,15 +71,8 @@ struct Evaluator {
     }
 
     bool operator()(const IsJoint& test) const {
-        evaluation.needs(test.who, Running::all);
-        const auto used_by = [&](NodeId id) { return cluster.membership().used_by(id); };
-        const auto fits = [&](NodeId id) {
-            return cluster.view(id).is_up && used_by(id).is_joint();
-        };
-        return evaluation.holds_for_nodes(test.who, fits, [&](NodeId id) {
-            if (!cluster.view(id).is_up) return NodePredicate{"is down", "are down"};
-            return NodePredicate::has("the members " + describe(used_by(id)));
-        });
+        return holds_for_used_members(
+            test.who, [](const raft::Configuration& used) { return used.is_joint(); });
     }
 
     // Returns true if the selected nodes' terms compare to the test's term as it demands. That term
@@ -184,6 +182,10 @@ struct Evaluator {
     }
 
     bool operator()(const MembersAre& test) const {
+        if (test.on)
+            return holds_on(*test.on, test.who, [](const raft::Configuration& used, NodeSet who) {
+                return !used.is_joint() && who == used.voters();
+            });
         const raft::Configuration& members = cluster.configuration();
         evaluation.saw([&] { return "the members are " + describe(members); });
         const auto chosen = conditions.selection.choose({&test.who}, evaluation.key);
@@ -233,6 +235,27 @@ struct Evaluator {
                                kv::describe(operation_kind(operation.kind), *operation.result));
         });
         return matches(test.outcomes, operation.kind, *operation.result);
+    }
+
+    // Returns true if the servers run, and each uses a configuration that fits.
+    template <class Fits>
+    bool holds_for_used_members(const Selector& servers, Fits fits) const {
+        evaluation.needs(servers, Running::all);
+        const auto used_by = [&](NodeId id) { return cluster.membership().used_by(id); };
+        const auto has_it = [&](NodeId id) { return cluster.view(id).is_up && fits(used_by(id)); };
+        return evaluation.holds_for_nodes(servers, has_it, [&](NodeId id) {
+            if (!cluster.view(id).is_up) return NodePredicate{"is down", "are down"};
+            return NodePredicate::has("the members " + describe(used_by(id)));
+        });
+    }
+
+    // Does the same for a test of the nodes `who`.
+    template <class Fits>
+    bool holds_on(const Selector& servers, const Selector& who, Fits fits) const {
+        const std::vector<NodeSet> chosen = evaluation.choose({&who});
+        return !chosen.empty() && holds_for_used_members(servers, [&](const auto& used) {
+            return fits(used, chosen.front());
+        });
     }
 
     bool are_voters(const Selector& who) const {

@@ -77,6 +77,8 @@ Condition Generator::condition() {
     };
     for (const Syntax::Part& part : syntax_of(c.test).parts) std::visit(draw, part);
     if (auto* members = std::get_if<MembersAre>(&c.test)) members->who = voters();
+    if (auto* role = std::get_if<HasRole>(&c.test); role && role->role != Role::voter)
+        role->on.reset();
     return c;
 }
 

@@ -127,6 +127,17 @@ TEST(FaultsInForce, SayThatAHoldSparesEarlierMessages) {
                         complaint(result));
 }
 
+TEST(Conditions, SeeTheMembersThatOneServerUses) {
+    const std::string start =
+        "nodes 3\nspares 1\nelect n1\nisolate n3\nadd n4\nawait n4 is voter on n1 n2 within 5s\n";
+    EXPECT_EQ(
+        play(start + "expect members = n1..n3 on n3\nexpect any of n1 n4 is voter on n3\n").verdict,
+        Verdict::passed);
+    for (const char* wrong : {"expect n4 is voter on all\n", "expect members = n1..n4 on n3\n"})
+        EXPECT_PRED_FORMAT2(::testing::IsSubstring, "n3 has the members",
+                            complaint(play(start + wrong)));
+}
+
 TEST(Selection, ABridgeConnectsTwoHalves) {
     const auto faults = faults_of("wait 1s\nbridge n3\nwait 1s\n");
     ASSERT_EQ(faults.size(), 1U);
