@@ -198,8 +198,7 @@ std::vector<std::string_view> all_words() {
     words.erase(std::unique(words.begin(), words.end()), words.end());
     for (const std::string_view word : free_words) std::erase(words, word);
     // No name can be equal to a phrase such as "any answer".
-    std::erase_if(words,
-                  [](std::string_view word) { return word.find(' ') != std::string_view::npos; });
+    std::erase_if(words, [](std::string_view word) { return word.contains(' '); });
     return words;
 }
 

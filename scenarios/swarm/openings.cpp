@@ -20,7 +20,7 @@ constexpr Duration shortest_think_time = milliseconds(20);
 
 // Returns a random handwritten scenario, by rendezvous hashing. Adding a scenario to the library
 // therefore changes the choice of very few seeds.
-const Opening& choose_opening(const Draws& draws) {
+Opening choose_opening(const Draws& draws) {
     const auto lot = [&](const Opening& opening) {
         return draws[opening.name].between(0, 1U << 30U);
     };
@@ -149,7 +149,7 @@ std::string steps_after_opening(const Draws& draws, const Setup& setup, const Sw
 // seldom do. It varies the settings, keeps at least half of the steps, and may add random ones.
 // Returns nullopt if the chosen opening doesn't suit this Raft or the user's settings.
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
-    const Opening& chosen = choose_opening(draws["opening"]);
+    const Opening chosen = choose_opening(draws["opening"]);
     const Result<Scenario> opening = parse(chosen.text, std::string(chosen.name));
     if (!opening || !is_safe_to_vary(opening.value())) return std::nullopt;
     const std::optional<Swarm> fitted_swarm = swarm_for_opening(opening.value(), swarm);

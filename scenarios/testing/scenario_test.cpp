@@ -56,7 +56,7 @@ class SeedsOfScenario final : public test::detail::CaseSource {
 };
 
 bool is_scenario_text(const std::string& source) {
-    return source.find('\n') != std::string::npos;
+    return source.contains('\n');
 }
 
 Result<scenarios::Scenario> read_scenario(const std::string& source, test::Caller caller) {

@@ -172,7 +172,7 @@ std::vector<std::string> top_frames(const CrashStack& stack) {
         const bool is_own = path.data() == own_file;
         const std::string symbol = is_own ? own_symbol(offset) : symbol_in(path.data(), offset);
         if (is_of_standard_library(symbol) ||
-            (is_own && contains(symbol.substr(0, 20), "10whitewater")))
+            (is_own && symbol.substr(0, 20).contains("10whitewater")))
             continue;
         frames.push_back(symbol.empty() ? fmt::format("{}+{:#x}", file, offset)
                                         : function_of(symbol));

@@ -122,13 +122,9 @@ inline std::string without_digits(std::string_view line) {
     return form;
 }
 
-constexpr bool contains(std::string_view text, std::string_view part) {
-    return text.find(part) != std::string_view::npos;
-}
-
 inline bool has_any(std::string_view text, std::initializer_list<std::string_view> parts) {
     return std::any_of(parts.begin(), parts.end(),
-                       [text](std::string_view part) { return contains(text, part); });
+                       [text](std::string_view part) { return text.contains(part); });
 }
 
 inline bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> parts) {

@@ -53,7 +53,7 @@ const Operation* failed_write_shown_by(const History& history, const Operation& 
         if (!has_failed || write.key_number != reader.key_number || &write == &reader) continue;
         const bool is_shown = !value ? request.kind == Kind::remove
                               : request.kind == Kind::append
-                                  ? value->find(request.argument) != std::string::npos
+                                  ? value->contains(request.argument)
                                   : request.kind != Kind::remove && *value == request.argument;
         if (is_shown) last = &write;
     }

@@ -15,7 +15,7 @@ namespace {
 // Returns true if an answer with this value could be due to the write.
 bool shows(const Value& value, const RequestView& write) {
     if (write.kind == Kind::remove) return !value;
-    return value && value->find(write.argument) != std::string::npos;
+    return value && value->contains(write.argument);
 }
 
 class SentenceBuilder {

@@ -109,9 +109,8 @@ class Uses {
         return counts_.up_to(slots.to) > counts_.up_to(slots.from);
     }
     bool occurs(std::string_view text) const {
-        return std::any_of(texts_.begin(), texts_.end(), [&](std::string_view whole) {
-            return whole.find(text) != std::string_view::npos;
-        });
+        return std::any_of(texts_.begin(), texts_.end(),
+                           [&](std::string_view whole) { return whole.contains(text); });
     }
 
     // Returns the slots of the texts that begin with that of `value`. These slots are adjacent.

@@ -47,8 +47,7 @@ std::vector<std::string> split_simple_command(std::string_view command) {
         if (!std::exchange(is_in_word, true)) words.emplace_back();
         // In "A=1 ./server", the first word sets a variable. Later words may contain "=".
         const bool is_assignment = c == '=' && words.size() == 1;
-        if (!is_quoted && (is_assignment || for_the_shell.find(c) != std::string_view::npos))
-            return {};
+        if (!is_quoted && (is_assignment || for_the_shell.contains(c))) return {};
         if (c == '\'')
             is_quoted = !is_quoted;
         else
@@ -102,7 +101,7 @@ bool Executable::read_segments() {
 bool Executable::mentions_mailbox(const Elf64_Phdr& segment) const {
     std::string bytes(static_cast<std::size_t>(segment.p_filesz), '\0');
     return ::pread(file_, bytes.data(), bytes.size(), static_cast<off_t>(segment.p_offset)) > 0 &&
-           bytes.find(mailbox_variable) != std::string::npos;
+           bytes.contains(mailbox_variable);
 }
 
 bool Executable::load() const {

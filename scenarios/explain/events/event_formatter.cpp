@@ -109,7 +109,7 @@ std::string EventFormatter::describe(const Record& record) const {
 std::vector<std::string> EventFormatter::remarks(const Record& record) const {
     const EventPhrase* const phrase = phrase_of(record);
     if (trace_.raft.empty() || !is_node(record.node) || phrase == nullptr ||
-        phrase->kind == "observed" || phrase->words.find("{text}") != std::string_view::npos)
+        phrase->kind == "observed" || phrase->words.contains("{text}"))
         return {};
     if (record.kind == sim::Kind::send && is_unknown_message(record)) return {};
     std::vector<std::string> lines;

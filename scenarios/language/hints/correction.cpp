@@ -223,8 +223,7 @@ std::vector<std::string> address_forms(const std::string& word) {
     const std::string prefix = folded(word.substr(0, first_digit));
     if (const LineWords ends = pieces_of(word, '-'); prefix == "n" && ends.size() == 2)
         return {ends[0] + ".." + ends[1], line_of(ends)};
-    if (prefix == "n" && word.find("..") == std::string::npos)
-        return {line_of(pieces_of(folded(word), '.'))};
+    if (prefix == "n" && !word.contains("..")) return {line_of(pieces_of(folded(word), '.'))};
     if (prefix == "node" || prefix == "server" || prefix == "s")
         return {"n" + word.substr(first_digit)};
     if (prefix == "client" || prefix == "c") return {"c" + word.substr(first_digit)};

@@ -141,7 +141,7 @@ LineWords without_punctuation(std::string word) {
     constexpr std::string_view punctuation = ",;()[]{}";
     if (word.ends_with(':')) word.pop_back();
     for (char& character : word)
-        if (punctuation.find(character) != std::string_view::npos) character = ' ';
+        if (punctuation.contains(character)) character = ' ';
     return pieces_of(word, ' ');
 }
 

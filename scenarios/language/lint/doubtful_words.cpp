@@ -96,8 +96,8 @@ class WordsCheck {
             first_characters(text, static_cast<std::size_t>(end.column) - 1).size();
         const std::string_view rest = std::string_view(text).substr(used);
         // In "get x #1 -> 2", the comment swallows the expected outcome.
-        const bool hides_outcome = line.comment.size() > 1 && line.comment[1] != ' ' &&
-                                   line.comment.find("->") != std::string::npos;
+        const bool hides_outcome =
+            line.comment.size() > 1 && line.comment[1] != ' ' && line.comment.contains("->");
         if (!line.is_blank() && (rest.starts_with('#') || hides_outcome))
             warn({number, end.column, columns_of(rest)},
                  "'#' starts a comment, so the rest of this line is ignored; put a value with '#' "

@@ -16,7 +16,7 @@ namespace {
 constexpr std::string_view name_letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
 
 bool is_letter(char c) {
-    return name_letters.find(c) != std::string_view::npos;
+    return name_letters.contains(c);
 }
 
 std::string_view words_of(Meaning meaning) {

@@ -240,7 +240,7 @@ FilePattern parse_file_pattern(Cursor& line) {
     }
     line.require_utf8();
     const Token& pattern = line.take();
-    if (pattern.text.empty() || pattern.text.find('\0') != std::string::npos)
+    if (pattern.text.empty() || pattern.text.contains('\0'))
         line.fail(pattern.at, "no file has such a path; write \"*\" for any file");
     if (pattern.text.starts_with('/') || pattern.text.starts_with("./"))
         line.fail(pattern.at, R"(begin with a name in the server's folder, as in "data/*.log")");

@@ -163,8 +163,7 @@ class LineLexer {
             advance(character.size());
         }
         if (at_ == text_.size()) {
-            const bool is_curly = value.find("\xE2\x80\x9D") != std::string::npos ||
-                                  value.find("\xE2\x80\x9C") != std::string::npos;
+            const bool is_curly = value.contains("\xE2\x80\x9D") || value.contains("\xE2\x80\x9C");
             return mistake({number_, start, column_ - start},
                            fmt::format("this quote is not closed{}",
                                        is_curly ? "; a smart quote doesn't close it" : ""));

@@ -95,7 +95,7 @@ class Parser {
     // Spares most lines a second pass of the lexer.
     static bool may_define_name(std::string_view text) {
         for (const std::string_view word : {"let ", "let\t", "as ", "as\t"})
-            if (text.find(word) != std::string_view::npos) return true;
+            if (text.contains(word)) return true;
         return false;
     }
 

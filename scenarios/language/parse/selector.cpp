@@ -103,7 +103,7 @@ class SelectorParser {
         } else if (read_address(token.text).letter != 0) {
             item.pick = Pick::node;
             item.node = node_named(token);
-        } else if (token.text.find("..") != std::string::npos) {
+        } else if (token.text.contains("..")) {
             range(token, item);
         } else {
             item.pick = Pick::name;
@@ -212,7 +212,7 @@ class SelectorParser {
                                              token.text, later));
             return "";
         }
-        if (token.text.find(',') != std::string::npos || token.text == "and") {
+        if (token.text.contains(',') || token.text == "and") {
             line_.fail(
                 token.at,
                 "separate nodes by spaces, as in 'n1 n2', and write a step for each condition");

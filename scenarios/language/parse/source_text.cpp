@@ -17,9 +17,8 @@ constexpr std::size_t max_lines = max_size;
 // not make a scenario too large.
 std::size_t size_of(std::string_view text) {
     constexpr std::string_view white_space = " \t\r\n";
-    return static_cast<std::size_t>(std::count_if(text.begin(), text.end(), [&](char c) {
-        return white_space.find(c) == std::string_view::npos;
-    }));
+    return static_cast<std::size_t>(
+        std::count_if(text.begin(), text.end(), [&](char c) { return !white_space.contains(c); }));
 }
 
 std::size_t line_size(std::string_view text) {

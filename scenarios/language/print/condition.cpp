@@ -15,7 +15,7 @@ namespace {
 bool is_plain(char c) {
     constexpr std::string_view others = "_-.:/+@%*,;()[]{}&$^~";
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           others.find(c) != std::string_view::npos;
+           others.contains(c);
 }
 
 std::string print_item(const SelectorItem& item) {

@@ -76,9 +76,9 @@ class LogTable {
         // A trace names its Raft only if that is not our own.
         if (!trace_.raft.empty())
             legend += "This is what each server has stored or reported; its memory may be ahead.\n";
-        if (rows.find("|**") != std::string::npos)
+        if (rows.contains("|**"))
             legend += "Bold entries are within that server's last recorded commit index.\n";
-        if (rows.find("|down") != std::string::npos && !columns.empty())
+        if (rows.contains("|down") && !columns.empty())
             legend += "A server that is down shows the log that it had before.\n";
         return fmt::format("{}\n{}\n{}{}{}", head, separator, rows, legend.empty() ? "" : "\n",
                            legend);

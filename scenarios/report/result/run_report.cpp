@@ -126,7 +126,7 @@ std::string other_lines(const RunResult& result, std::size_t most_described, Wor
 
 bool is_told(const Finding& finding, const kv::Explanation& explanation) {
     const auto tells = [&](const kv::Sentence& step) {
-        return step.text.find(finding.sentence) != std::string::npos ||
+        return step.text.contains(finding.sentence) ||
                (finding.verdict == Verdict::not_linearizable && step.check == finding.name &&
                 step.events.front() == finding.event);
     };

@@ -18,8 +18,7 @@ namespace whitewater::scenarios {
 constexpr std::string_view found_with_prefix = "# found with: ";
 
 std::optional<std::string> raft_option_in(const std::string& setting) {
-    if (!setting.starts_with(raft_option_prefix) || setting.find('=') == std::string::npos)
-        return std::nullopt;
+    if (!setting.starts_with(raft_option_prefix) || !setting.contains('=')) return std::nullopt;
     return setting.substr(raft_option_prefix.size());
 }
 

@@ -22,7 +22,7 @@ std::string class_name_in(const UserCode& code) {
         abi::__cxa_demangle(symbol, nullptr, nullptr, nullptr), std::free);
     constexpr std::string_view maker = "test::make<";
     std::string_view type = function == nullptr ? "" : function.get();
-    if (type.find(maker) == std::string_view::npos) return "StateMachine";
+    if (!type.contains(maker)) return "StateMachine";
     type.remove_prefix(type.find(maker) + maker.size());
     return scenarios::function_in(type.substr(0, type.find_first_of("<,>")));
 }

@@ -148,7 +148,7 @@ std::ptrdiff_t count_of_kind(const Ingredients& ingredients, IngredientKind kind
 }
 
 std::string ingredient_words(std::string_view name) {
-    if (name.find(" or ") != std::string_view::npos) return fmt::format("'{}'", name);
+    if (name.contains(" or ")) return fmt::format("'{}'", name);
     if (const IngredientRow* row = ingredient_row(name)) return std::string(row->words);
     if (name.starts_with(operation_prefix)) return fmt::format("'{}'", name);
     const char* opening = name.starts_with(exit_prefix) ? "an exit through " : "";
@@ -219,8 +219,7 @@ class IngredientReader {
         if (fault.ends_with("_rots")) note("rotten_file");
         if (fault == "hold" || fault == "delay" || fault == "slow") note("late_message");
         if (fault == "damage") note("damaged_message");
-        if (fault == "disk_full" || fault.find("_fails") != std::string_view::npos)
-            note("disk_error");
+        if (fault == "disk_full" || fault.contains("_fails")) note("disk_error");
     }
 
     // Notes whether a server crashed right after it had answered a client, or while a thread

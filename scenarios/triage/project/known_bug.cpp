@@ -89,7 +89,7 @@ class BugParser {
             const std::string name = with_single_spaces(line.substr(0, line.find(':')));
             const bool is_field = std::count(field_names.begin(), field_names.end(), name) > 0;
             may_be_prose |= is_comment && name.empty();
-            if (is_field && line.find(':') != std::string_view::npos) {
+            if (is_field && line.contains(':')) {
                 const auto [field, is_first] = fields_.try_emplace(name, here);
                 if (!is_first)
                     return refuse(

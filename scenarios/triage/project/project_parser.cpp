@@ -92,8 +92,8 @@ class ProjectParser {
         std::string_view what = error.description();
         if (what.starts_with("Error while")) what.remove_prefix(what.find(": ") + 2);
         const char* hint = "a line is key = \"text\", [profile.NAME], or [[known]]";
-        if (what.find("redefine") != std::string_view::npos) hint = "write it only once";
-        if (what.find("utf-8") != std::string_view::npos) hint = "save the file as UTF-8";
+        if (what.contains("redefine")) hint = "write it only once";
+        if (what.contains("utf-8")) hint = "save the file as UTF-8";
         refuse(value_at(error.source()), fmt::format("{}; {}", what, hint));
     }
 

@@ -23,7 +23,7 @@ std::string_view before(std::string_view text, std::string_view mark) {
     return text.substr(0, text.find(mark));
 }
 std::string_view after(std::string_view text, std::string_view mark) {
-    return contains(text, mark) ? text.substr(text.find(mark) + mark.size()) : text;
+    return text.contains(mark) ? text.substr(text.find(mark) + mark.size()) : text;
 }
 
 bool is_indented(std::string_view line) {
@@ -96,8 +96,8 @@ std::optional<CrashReport> go_panic(RemainingLines lines) {
 // ignored, or the ID would depend on RUST_BACKTRACE.
 std::optional<CrashReport> rust_panic(RemainingLines lines) {
     if (!lines[0].starts_with("thread '")) return std::nullopt;
-    if (contains(lines[0], "has overflowed its stack")) return CrashReport{"stack overflow"};
-    if (!contains(lines[0], " panicked at ") || contains(lines[0], "/panicking.rs"))
+    if (lines[0].contains("has overflowed its stack")) return CrashReport{"stack overflow"};
+    if (!lines[0].contains(" panicked at ") || lines[0].contains("/panicking.rs"))
         return std::nullopt;
     // `rest` is "'message', src/log.rs:10:5" in the old form, and "src/log.rs:10:5:" in the new
     // one.
@@ -111,7 +111,7 @@ std::optional<CrashReport> rust_panic(RemainingLines lines) {
     CrashReport crash{fmt::format("panic: {}", message)};
     // A quoted message may span several lines, and the file follows its closing quote.
     const auto end_of_quote = std::find_if(lines.begin(), lines.end(), [](std::string_view line) {
-        return contains(line, "', ") && contains(line, ".rs:");
+        return line.contains("', ") && line.contains(".rs:");
     });
     if (!is_quoted)
         crash = crash_in_file(crash.reason, rest);
@@ -167,7 +167,7 @@ std::optional<CrashReport> thrown_error(RemainingLines lines) {
         if (has_any(lines[i], {"at java.", "at jdk.", "at sun.", "node:"})) continue;
         const std::string_view call = trimmed(before(after(lines[i], "at "), "("));
         if (crash.old_place.name.empty()) crash.old_place.name = call.substr(call.rfind('.') + 1);
-        if (contains(lines[i], "("))
+        if (lines[i].contains("("))
             frames.emplace_back(call);  // "at /raft.js:7:1" names no function
     }
     crash.place = first_own_function(frames);
@@ -176,7 +176,7 @@ std::optional<CrashReport> thrown_error(RemainingLines lines) {
 
 // Parses a failed assert() of glibc: "a.out: log.c:7: append: Assertion `n > 0' failed."
 std::optional<CrashReport> c_assertion(RemainingLines lines) {
-    if (!contains(lines[0], ": Assertion ") || !contains(lines[0], "' failed")) return std::nullopt;
+    if (!lines[0].contains(": Assertion ") || !lines[0].contains("' failed")) return std::nullopt;
     const std::string_view condition =
         before(after(lines[0], ": Assertion "), "' failed").substr(1);
     return CrashReport{fmt::format("assertion `{}` failed", condition),
@@ -184,11 +184,11 @@ std::optional<CrashReport> c_assertion(RemainingLines lines) {
 }
 
 std::optional<CrashReport> cpp_exception(RemainingLines lines) {
-    if (contains(lines[0], "uncaught exception of type "))  // libc++
+    if (lines[0].contains("uncaught exception of type "))  // libc++
         return CrashReport{std::string(after(lines[0], "uncaught exception of type "))};
     if (!lines[0].starts_with("terminate called after throwing")) return std::nullopt;
     CrashReport crash{std::string(before(after(lines[0], "'"), "'"))};
-    if (lines.size() > 1 && contains(lines[1], "what():"))
+    if (lines.size() > 1 && lines[1].contains("what():"))
         crash.reason += fmt::format(": {}", trimmed(after(lines[1], "what():")));
     crash.length = lines.size();  // nothing survives terminate(), so the rest is its message
     return crash;
@@ -200,15 +200,15 @@ std::optional<CrashReport> sanitizer_report(RemainingLines lines) {
     // UBSan prints "log.cpp:7:3: runtime error: ...". Go's "panic: runtime error: ..." has no such
     // place. before() returns the whole line if the mark is missing.
     if (const std::string_view place = before(lines[0], ": runtime error: ");
-        place != lines[0] && contains(place, ":") && !contains(place, " "))
+        place != lines[0] && place.contains(":") && !place.contains(" "))
         return crash_in_file(std::string(after(lines[0], ": runtime error: ")), place);
-    if (!contains(lines[0], "Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
+    if (!lines[0].contains("Sanitizer: ") || !has_any(lines[0], {"ERROR: ", "WARNING: "}))
         return std::nullopt;
     // Keep the kind of error, such as "heap-use-after-free", without the address or process ID.
     CrashReport crash{std::string(before(before(after(lines[0], "Sanitizer: "), " on "), " ("))};
     crash.length = lines_through(lines, {"Sanitizer", "==ABORTING"});
     for (const std::string_view line : lines) {
-        if (!trimmed(line).starts_with('#') || !contains(line, " in ") ||
+        if (!trimmed(line).starts_with('#') || !line.contains(" in ") ||
             has_any(line, {" in __", " in std::", "sanitizer", "libasan", "libc.so", "/sysdeps/"}))
             continue;
         // A frame is "#1 0x4f2 in Log::at(int) log.cpp:7". Its last word is the file.
@@ -256,7 +256,7 @@ std::optional<CrashReport> crash_at_end_of(std::string_view text) {
     std::optional<CrashReport> crash = take_last_crash(rest);
     // An exception that escaped from Java's main() is the crash, whatever shutdown hooks print
     // after it.
-    if (contains(text, "Exception in thread \"main\"")) return crash;
+    if (text.contains("Exception in thread \"main\"")) return crash;
     return std::all_of(rest.begin(), rest.end(), may_follow_crash) ? crash : std::nullopt;
 }
 

@@ -63,8 +63,8 @@ const char* FileTree::problem_with_name(const FileChange& change) const {
     const FileName& name = change.kind == rename ? change.new_name : change.name;
     const File* folder = find(name.folder);
     if (folder == nullptr || !folder->is_folder) return "no folder has that number";
-    if (name.text.empty() || name.text == "." || name.text == ".." ||
-        name.text.find('/') != std::string::npos || name.text.find('\0') != std::string::npos)
+    if (name.text.empty() || name.text == "." || name.text == ".." || name.text.contains('/') ||
+        name.text.contains('\0'))
         return "a name must be one part of a path";
     const FileNumber named = find(change.name);
     if (change.kind == unlink || change.kind == rename) {

@@ -156,7 +156,7 @@ std::uint64_t line_of(const Trace& trace, const TraceFinding& finding) {
 void read_verdict(Trace& trace) {
     std::string_view text = trace.verdict;
     std::string verdict = take_part(text);
-    if (text.find(": ") == std::string_view::npos) return;
+    if (!text.contains(": ")) return;
     TraceFinding finding = finding_in(std::move(verdict), text);
     std::vector<TraceFinding>& findings = trace.findings;
     const auto same =
@@ -186,7 +186,7 @@ std::string stop_message_in(const TraceFinding& finding) {
     std::string_view text = finding.sentence;
     text = text.substr(0, text.find('\n'));
     for (const char* start : {"at ", name == "exit" ? "'" : "n"})
-        if (text.starts_with(start) && text.find(": ") != std::string_view::npos) take_part(text);
+        if (text.starts_with(start) && text.contains(": ")) take_part(text);
     return text == finding.sentence ? "" : std::string(text);
 }
 

@@ -74,7 +74,7 @@ void upgrade_step_or_request(Record& event, std::string_view text, DetailList& d
     const WordViews words = split_at_spaces(text);
     if (words.empty()) return;
     if (event.kind == requested_event) {
-        const bool is_learner = text.find(" as learner") != std::string_view::npos;
+        const bool is_learner = text.contains(" as learner");
         event.label = label_in(request_labels(), is_learner ? "add_learner" : words[0]);
         details.add(DetailKey::nodes, addresses_in(text));
         return add_duration(words, "for", details);

@@ -303,7 +303,7 @@ bool is_record(const std::vector<Datum>& row, const std::vector<Datum>& names) {
 
 // Returns the layout of the table at whose header the cursor stands, or nullopt if it has no space.
 std::optional<Padding> padding_of(const CsvRows& table) {
-    if (table.text.find(' ') == std::string_view::npos) return std::nullopt;
+    if (!table.text.contains(' ')) return std::nullopt;
     DataStore store;
     CsvRows rows{table.text, table.separator, store};
     const std::vector<Datum> names = rows.take_row();

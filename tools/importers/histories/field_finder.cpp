@@ -87,7 +87,7 @@ bool FieldFinder::is_used(const Field& field) const {
 // isn't nested. If two are equally near and have different values, ambiguity() says so afterwards.
 const FieldFinder::Field* FieldFinder::find(Names names, Reach reach) {
     const auto distance = [this](const Field& field) {
-        const bool is_nested = field.parent > 0 || field.name->text.find('.') != std::string::npos;
+        const bool is_nested = field.parent > 0 || field.name->text.contains('.');
         return (field.parent == preferred_map_ ? 0 : 2) + (is_nested ? 1 : 0);
     };
     const auto nearest = [&](std::string_view path, auto is_eligible) {

@@ -17,12 +17,11 @@ namespace {
 constexpr int max_depth = 64;
 constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
 
-constexpr Endings ends_edn_word = endings_where([](char c) {
-    return contains(" \t\n\r\f\v()[]{}\",;", {&c, 1});
-});
+constexpr Endings ends_edn_word =
+    endings_where([](char c) { return std::string_view(" \t\n\r\f\v()[]{}\",;").contains(c); });
 constexpr Endings ends_json_word = endings_where([](char c) {
     const bool is_letter = in_lower_case(c) >= 'a' && in_lower_case(c) <= 'z';
-    return !is_letter && !is_digit(c) && !contains("+-.", {&c, 1});
+    return !is_letter && !is_digit(c) && !std::string_view("+-.").contains(c);
 });
 
 // Converts integers of up to 64 bits. Other numbers remain as written, and 07 keeps its text.
@@ -81,11 +80,11 @@ bool DataParser::is_cut_off() const {
     constexpr std::size_t longest_escape = 6;
     const std::string_view rest = text_.substr(at_);
     const bool is_in_escape =
-        rest.size() < longest_escape && rest.find('"') == std::string_view::npos &&
+        rest.size() < longest_escape && !rest.contains('"') &&
         text_.substr(at_ - std::min(at_, longest_escape)).find("\\u") != std::string_view::npos;
     if (!is_at_end() && !is_in_escape) return false;
     // In EDN, a brace or a quote that is missing anywhere makes the rest of the text one event.
-    return syntax_ == Syntax::json || event.find('\n') == std::string_view::npos ||
+    return syntax_ == Syntax::json || !event.contains('\n') ||
            event.find(":type") == event.rfind(":type");
 }
 

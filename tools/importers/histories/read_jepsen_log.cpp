@@ -77,8 +77,7 @@ class LogLines {
         has_value_ = false;
         if (has_operations_ && !has_logger_ && !error_may_continue_)
             return builder_.wrong(number, "this is not a line of Jepsen's log");
-        if (has_operations_ && line.find("jepsen.core") != std::string_view::npos &&
-            line.find("Running test") != std::string_view::npos)
+        if (has_operations_ && line.contains("jepsen.core") && line.contains("Running test"))
             return builder_.wrong(
                 number, "another test begins here; check the jepsen.log or history.edn of each");
         builder_.ignore({Ignored::Kind::line, "no operation"}, number);

@@ -113,7 +113,7 @@ Diagnostic with_unseen_cause(Diagnostic error, const Texts& files) {
         if (number < error.place.line) return std::nullopt;
         if (has_any(line, {"\u201C", "\u201D"}))
             error.message += "; this line has smart quotes, which should be \"";
-        else if (contains(line, "\u00A0"))
+        else if (line.contains("\u00A0"))
             error.message += "; this line has a non-breaking space";
         return error;
     });

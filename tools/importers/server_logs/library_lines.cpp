@@ -18,7 +18,7 @@ using LogText = std::string_view;
 
 // Returns what follows `mark`, up to one of the characters in `ends`; or "" if there is no mark.
 LogText word_after(LogText text, LogText mark, LogText ends = " ") {
-    if (!contains(text, mark)) return {};
+    if (!text.contains(mark)) return {};
     text.remove_prefix(text.find(mark) + mark.size());
     return text.substr(0, text.find_first_of(ends));
 }
@@ -26,7 +26,7 @@ LogText word_after(LogText text, LogText mark, LogText ends = " ") {
 // Returns the hexadecimal ID before `mark`, or "". It must be a whole word, so "node1" doesn't give
 // "de1". The t of an escaped tab doesn't count as part of the word.
 LogText id_before(LogText text, LogText mark) {
-    if (!contains(text, mark)) return {};
+    if (!text.contains(mark)) return {};
     text = text.substr(0, text.find(mark));
     const LogText rest = text.substr(0, text.find_last_not_of("0123456789abcdef") + 1);
     const bool is_in_word =
@@ -71,7 +71,7 @@ LogText etcd_role(LogText line) {
     // If the line is cut off before its term, only a long ID shows that it comes from etcd.
     constexpr std::size_t longest_short_id = 8;
     const bool is_of_etcd =
-        contains(line, " at t") || id_before(line, " became ").size() > longest_short_id;
+        line.contains(" at t") || id_before(line, " became ").size() > longest_short_id;
     return is_of_etcd ? role : "";
 }
 
@@ -91,7 +91,7 @@ constexpr LogText kraft_transition = "Completed transition to ";
 //     [RaftManager id=1] Completed transition to Leader(localId=1, epoch=3) from ...
 //     became leader at term 3, raft_id: 1
 std::string as_etcd_message(LogText line) {
-    if (const LogText rest = word_after(line, kraft_transition, ""); contains(rest, "epoch="))
+    if (const LogText rest = word_after(line, kraft_transition, ""); rest.contains("epoch="))
         return fmt::format("{} became {} at term {}",
                            word_after(word_after(line, "RaftManager ", "]"), "="),
                            rest.starts_with("Leader") ? "leader" : "follower",
@@ -100,27 +100,26 @@ std::string as_etcd_message(LogText line) {
     // looks for.
     const LogText id = value_of_key(line, "raft_id");
     if (id.empty()) return std::string(line);
-    if (contains(line, "newRaft")) return fmt::format("newRaft {}", id);
-    if (contains(line, "MsgRequestVote") && contains(line, "] cast vote for "))
+    if (line.contains("newRaft")) return fmt::format("newRaft {}", id);
+    if (line.contains("MsgRequestVote") && line.contains("] cast vote for "))
         return fmt::format("{} [logterm] cast MsgVote for {}", id,
                            word_after(line, " vote for ", ""));
     // A line that has an ID before "became" is from etcd's raft, and stays as it is. SwarmKit adds
     // a raft_id to such lines.
-    if (!contains(line, "became ") || !id_before(line, " became ").empty())
-        return std::string(line);
+    if (!line.contains("became ") || !id_before(line, " became ").empty()) return std::string(line);
     return fmt::format("{} became {}", id, word_after(line, "became ", ""));
 }
 
 bool is_known_message(LogText message) {
     return (!etcd_role(message).empty() && !id_before(message, " became ").empty()) ||
-           !entered_role(message).empty() || contains(message, "raft.node: ") ||
-           contains(message, "] cast MsgVote for ");
+           !entered_role(message).empty() || message.contains("raft.node: ") ||
+           message.contains("] cast MsgVote for ");
 }
 
 // Returns the name of the library, other than hashicorp/raft, that wrote the line. `message` is the
 // result of as_etcd_message() for it.
 LogText library_of_line(LogText line, LogText message) {
-    if (contains(line, kraft_transition)) return "KRaft";
+    if (line.contains(kraft_transition)) return "KRaft";
     return message == line ? "etcd's raft" : "raft-rs";
 }
 
@@ -136,7 +135,7 @@ LogText LibraryLineReader::renamed_field(LogText name) const {
     for (const auto& [ours, theirs] : file_.options.renamings)
         if (ours == name) return value_of_key(line_, LogText(theirs).substr(theirs.rfind('.') + 1));
     // TiKV has thousands of groups, and a server of each has its own ID.
-    const bool is_of_tikv = contains(line_, "raft_id") && contains(line_, "region_id");
+    const bool is_of_tikv = line_.contains("raft_id") && line_.contains("region_id");
     if (name != "group") return "";
     return value_of_key(line_, is_of_tikv ? "region_id" : name);
 }
@@ -163,17 +162,17 @@ bool LibraryLineReader::take(LogText line) {
         if (file_.logs.cluster != cluster) note_possible_new_run();
     }
     // hashicorp/raft logs this when it starts. Its versions differ in the case of the first letter.
-    if (contains(line_, "nitial configuration")) {
+    if (line_.contains("nitial configuration")) {
         file_.add_gap();  // the line doesn't say which server starts
         // A configuration at index 0 means that the server starts without a log.
         is_empty_start_ = value_of_key(line_, "index").starts_with('0');
         if (value_of_key(line_, "index") == "1") note_first_voters(word_after(line_, "[{", "]"));
     }
-    const bool is_hashicorp = contains(line_, "lection won") || !entered_role(line_).empty();
+    const bool is_hashicorp = line_.contains("lection won") || !entered_role(line_).empty();
     const std::string message = as_etcd_message(line_);
     // Keep a change of role whose ID can't be read, so that take_etcd() reports the damage.
     if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
-        !contains(message, "newRaft "))
+        !message.contains("newRaft "))
         return false;
     // Only one message per line is read, so a second one could hide a violation.
     for (const LogText mark : {"became ", "entering ", "Completed transition"})
@@ -203,13 +202,13 @@ void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
         servers_[{event.server, event.group}].term_decreases = 0;
-        if (contains(message, "term: 0,")) note_first_voters(word_after(message, "peers: [", "]"));
+        if (message.contains("term: 0,")) note_first_voters(word_after(message, "peers: [", "]"));
         return file_.add_gap(std::string(id));
     }
     const LogText role = etcd_role(message);
     const LogText voted_for = word_after(message, "] cast MsgVote for ");
     // The messages are "1 changed leader from 2 to 3 at term 4" and "1 elected leader 3 at term 4".
-    const LogText leader = contains(message, " changed leader ")
+    const LogText leader = message.contains(" changed leader ")
                                ? id_before(message, " at term ")
                                : word_after(message, " elected leader ");
     if (role.empty() && voted_for.empty() && leader.empty()) return;
@@ -260,7 +259,7 @@ void LibraryLineReader::note_fields() {
         return true;
     };
     std::string line(line_);
-    if (contains(line, "raft_id: "))  // slog writes "shard: 5"
+    if (line.contains("raft_id: "))  // slog writes "shard: 5"
         for (std::size_t colon = line.find(": "); colon != std::string::npos;
              colon = line.find(": ", colon))
             line.replace(colon, 2, "=");
@@ -295,7 +294,7 @@ void LibraryLineReader::take_hashicorp(ServerEvent event) {
     if (name.empty()) name = word_after(line_, "Node at ");
     event.follows_gap =
         name.empty() || name.starts_with("[::]") || name.starts_with("0.0.0.0") || name[0] == ':';
-    const bool has_prefix = contains(line_, " | ") || line_.starts_with("[pod/");
+    const bool has_prefix = line_.contains(" | ") || line_.starts_with("[pod/");
     if (event.follows_gap) {
         if (!name.empty()) name += " in ";
         const LogText first_word = word_after(line_, "");
@@ -383,7 +382,7 @@ void LibraryLineReader::add(ServerEvent event) {
     if (event.kind == ServerEvent::Kind::leader) server.led = event.term;
     file_.add(event);
     // A last line without a newline counts, too, because it may be the only one of its group.
-    if (event.group == 0 && !contains(line_, kraft_transition)) note_fields();
+    if (event.group == 0 && !line_.contains(kraft_transition)) note_fields();
 }
 
 void LibraryLineReader::note_possible_new_run() {

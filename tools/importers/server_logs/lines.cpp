@@ -51,7 +51,7 @@ std::size_t end_of_object(std::string_view line, std::size_t start) {
 }
 
 bool has_our_key(std::string_view text) {
-    if (!contains(text, "\":")) return false;  // as in most plain text
+    if (!text.contains("\":")) return false;  // as in most plain text
     return has_word(text, "\"node\":") || has_word(text, "\"event\":") ||
            has_word(text, "term\":") || has_word(text, "\"index\":");
 }
@@ -62,9 +62,9 @@ bool is_of_other_format(std::string_view line) {
     const std::size_t start = start_of_object(line, 0);
     const std::string_view before = line.substr(0, start);
     // Jepsen's keyword counts only outside JSON, where it can't be part of an entry's data.
-    if (contains(before, " :invoke") || contains(before, "\t:invoke")) return true;
-    if (!contains(line, "\"invoke\"") && !contains(line, "\"whitewater-trace\"")) return false;
-    if (start == nowhere) return contains(line, "\"type\"") || contains(line, "\"e\"");
+    if (before.contains(" :invoke") || before.contains("\t:invoke")) return true;
+    if (!line.contains("\"invoke\"") && !line.contains("\"whitewater-trace\"")) return false;
+    if (start == nowhere) return line.contains("\"type\"") || line.contains("\"e\"");
     LineObjectReader objects(line, 1);
     for (Datum object; objects.next(object);) {
         const auto has_field = [&object](std::string_view key, std::string_view value) {
@@ -122,7 +122,7 @@ bool LineObjectReader::next(Datum& object) {
         }
         // An object without an end may be an event that was cut off before any of its keys. If its
         // process crashed there, the restarted one may have continued the same line.
-        const bool may_be_cut_off = end == nowhere && (start == 0 || !contains(text_, "\":"));
+        const bool may_be_cut_off = end == nowhere && (start == 0 || !text_.contains("\":"));
         is_damaged_ = is_damaged_ || may_be_cut_off || has_our_key(text_) || resembles_event(text_);
         ++failures_;
         // Skip only the brace of an unclosed object, because a whole object may follow within its
@@ -180,10 +180,10 @@ bool is_server_log(std::string_view text, const linearizability::Renamings& rena
     if (sim::is_binary_trace(as_bytes(text)) || text.starts_with("{\"format\":\"whitewater"))
         return false;
     const std::string_view beginning = text.substr(0, 100);
-    if (contains(beginning, "\"ClientId\"") && contains(beginning, "\"Input\"")) return false;
+    if (beginning.contains("\"ClientId\"") && beginning.contains("\"Input\"")) return false;
     for (WholeLineReader lines(text); lines.has_more_lines();)
         if (const std::string_view line = lines.take();
-            has_word(line, "invoke") || contains(line, "whitewater-trace"))
+            has_word(line, "invoke") || line.contains("whitewater-trace"))
             if (is_of_other_format(in_lower_case(line))) return false;
     return style_of_log(text, renamings) != LogStyle::none;
 }
@@ -206,10 +206,11 @@ std::size_t length_of_value(std::string_view text) {
         }
         // A space ends the value, except in Rust's `Put { key: 1 }`. So does a closing bracket that
         // the value didn't open, as in raft{node=1}.
-        if (depth == 0 && contains(" \t\r)]}", character) && !text.substr(i).starts_with(" { "))
+        if (depth == 0 && std::string_view(" \t\r)]}").contains(character) &&
+            !text.substr(i).starts_with(" { "))
             return i;
-        if (contains("([{", character)) ++depth;
-        if (contains(")]}", character)) --depth;
+        if (std::string_view("([{").contains(character)) ++depth;
+        if (std::string_view(")]}").contains(character)) --depth;
     }
     return is_quoted || depth > 0 ? std::string_view::npos : text.size();
 }
@@ -251,7 +252,7 @@ LogfmtPairs logfmt_pairs(std::string_view line, int number, linearizability::Dat
             // that two entries differ, so a following word that is no pair counts as damage.
             const std::string_view next =
                 line.substr(value_end, line.find(' ', value_end + 1) - value_end);
-            pairs.is_damaged |= next.size() > 1 && !contains(next, "=");
+            pairs.is_damaged |= next.size() > 1 && !next.contains("=");
         }
         pairs.items.insert(pairs.items.end(),
                            {linearizability::datum_of_word(name, number, name_start + 1), value});
@@ -293,13 +294,13 @@ bool LineRecordReader::read(std::string_view line, int depth) {
     for (Datum object; objects.next(object);) {
         if (objects.is_damaged()) damage();
         // An object after an "=" may be only a value of logfmt, as in event=apply data={"k":1}.
-        is_json |= !contains(line.substr(0, static_cast<std::size_t>(object.column)), "=");
+        is_json |= !line.substr(0, static_cast<std::size_t>(object.column)).contains("=");
         is_logfmt = false;
         const bool is_event = take(object) || unwrap(object, depth);
         if (!is_event && resembles_event(objects.text())) damage();
         has_event |= is_event;
     }
-    if (!has_event && !is_json && contains(line, "=") &&
+    if (!has_event && !is_json && line.contains("=") &&
         (wants_any || may_have_event(line, renamings))) {
         const std::string plain = plain_log_text(line);
         linearizability::DataStore store;
@@ -325,7 +326,7 @@ bool LineRecordReader::unwrap(const Datum& value, int depth) {
         const std::string_view text = item.text;
         if (!item.items.empty() && unwrap(item, depth)) return true;
         if (text.size() >= shortest_event && depth < most_wrappers &&
-            (contains(text, "{") || contains(text, "=")) && may_have_event(text, renamings) &&
+            (text.contains("{") || text.contains("=")) && may_have_event(text, renamings) &&
             read(text.substr(0, text.find_last_not_of('\n') + 1), depth + 1))
             return true;
     }

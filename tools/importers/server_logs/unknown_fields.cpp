@@ -22,7 +22,7 @@ constexpr std::int64_t small_number_limit = 1'000'000;  // times and checksums a
 
 bool is_date_or_fraction(const Datum& value) {
     return linearizability::date_in(value.text) ||
-           (value.text.find('.') != std::string_view::npos && linearizability::exact_time(value));
+           (value.text.contains('.') && linearizability::exact_time(value));
 }
 
 // Returns a hash of the value. An integer is its own hash, so that small numbers can be recognized.
@@ -204,7 +204,7 @@ std::size_t length_of_tag_name(std::string_view text) {
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (is_tag_letter(text[i]))
             length = i + 1;
-        else if (i > length || !contains("_-", text.substr(i, 1)))
+        else if (i > length || !std::string_view("_-").contains(text.substr(i, 1)))
             break;
     }
     return length;
@@ -215,7 +215,7 @@ std::size_t length_of_tag_name(std::string_view text) {
 std::string_view tag_value(std::string_view rest) {
     const std::string_view separator = rest.substr(0, rest.find_first_not_of("\\\":=#(-_[ "));
     rest.remove_prefix(separator.size());
-    if (contains(separator, "=") || contains(separator, "\":"))
+    if (separator.contains("=") || separator.contains("\":"))
         return rest.substr(0, rest.find_first_of("\\\" ,/)]}\t\r"));
     if (separator.size() > 2) return {};
     return rest.substr(0, rest.find_first_not_of(decimal_digits));
@@ -279,7 +279,7 @@ std::vector<LogTag> tags_of(std::string_view line) {
             continue;
         }
         // In [Mar 01], raft.go:900, and etcd[4711], the number is a day, a line, or a process.
-        const bool is_attached = !contains(" :[", rest.substr(0, 1));
+        const bool is_attached = !std::string_view(" :[").contains(rest.substr(0, 1));
         if (is_attached && is_before_message && (is_in_prefix || ends_in_brackets(text_before)))
             tags.push_back({.name = name, .value = value});
     }

@@ -24,7 +24,7 @@ namespace {
 bool is_paused(pid_t process) {
     std::string line;
     std::getline(std::ifstream(fmt::format("/proc/{}/stat", process)), line);
-    return line.find(") T ") != std::string::npos;
+    return line.contains(") T ");
 }
 
 void fill(LocalCluster::State& state, const Status& status, const std::string& bytes) {

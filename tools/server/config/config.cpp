@@ -28,7 +28,7 @@ std::string_view lookalike_in(std::string_view line) {
     line = line.substr(0, line.find(" #"));
     if (has_any(line, {"“", "”", "‘", "’"}))
         return "has smart quotes, but YAML needs straight ones";
-    if (contains(line, "\u00A0")) return "has a no-break space, but YAML needs a plain one";
+    if (line.contains("\u00A0")) return "has a no-break space, but YAML needs a plain one";
     if (line.find('\t') < line.find_first_not_of(" \t-"))
         return "is indented with a tab, but YAML needs spaces";
     return "";

@@ -32,7 +32,7 @@ inline std::optional<Address> parse_address(std::string_view text) {
 }
 
 inline std::string to_text(const Address& address) {
-    const bool is_ipv6 = address.host.find(':') != std::string::npos;
+    const bool is_ipv6 = address.host.contains(':');
     return (is_ipv6 ? "[" + address.host + "]" : address.host) + ":" + std::to_string(address.port);
 }
 

@@ -45,7 +45,7 @@ void Metrics::histogram(std::string_view name, std::string_view help, const Hist
 bool MetricsVisitor::receive(ByteView bytes) {
     if (has_answered_) return true;
     request_ += as_text(bytes);
-    if (request_.find("\r\n\r\n") == std::string::npos) return request_.size() < 16'384;
+    if (!request_.contains("\r\n\r\n")) return request_.size() < 16'384;
     const bool is_found =
         request_.starts_with("GET /metrics ") || request_.starts_with("GET /metrics?");
     const std::string body = is_found ? collect_().text() : "there is only GET /metrics\n";

@@ -38,7 +38,7 @@ bool is_history_without_operations(std::string_view text,
     constexpr std::size_t longest_frame = 10'000;
     if (text.size() > longest_frame || trimmed(text).empty()) return false;
     // The reader of tables knows a header only if its line has an end.
-    if (text.find('\n') == std::string_view::npos &&
+    if (!text.contains('\n') &&
         linearizability::is_csv_history(std::string(text) + '\n', renamings))
         return true;
     std::string content;
@@ -56,7 +56,7 @@ bool is_history_without_operations(std::string_view text,
 // Returns true if the file's name has this extension, as a.trace and a.trace.gz have ".trace".
 bool has_extension(const std::string& file, std::string_view extension) {
     const std::string name = std::filesystem::path(file).filename().string() + '.';
-    return contains(in_lower_case(name), std::string(extension) + '.');
+    return in_lower_case(name).contains(std::string(extension) + '.');
 }
 
 // A blank file has only its name to tell its format. This returns a history without operations if
@@ -148,8 +148,7 @@ const char* advice_for(std::string_view text) {
         return "logfmt; name its fields, as in --field node=id,event=msg,leader=elected. A history "
                "must be JSON or CSV";
     // A line with a colon is more likely JSON, EDN, or a log with times than a table's header.
-    if (line.find(':') == std::string_view::npos &&
-        (has_several(',') || has_several(';') || has_several('\t')))
+    if (!line.contains(':') && (has_several(',') || has_several(';') || has_several('\t')))
         return "a table; a history needs a header such as client,op,key,value,start,end, or "
                "--field op=NAME. A server's log must be JSON or logfmt";
     return "plain text, without an election of etcd's raft, hashicorp/raft, raft-rs, or KRaft; "
@@ -163,7 +162,7 @@ Diagnostic unknown_file(std::string_view text, const std::string& file) {
     if (const auto plain = plain_text_in(text, file); !plain) return plain.errors().front();
     // Take the advice first, because the loop removes lines from `text`.
     const std::string advice = advice_for(text);
-    for (int line = 1; line <= max_lines && text.find('\n') != std::string_view::npos; ++line) {
+    for (int line = 1; line <= max_lines && text.contains('\n'); ++line) {
         text.remove_prefix(text.find('\n') + 1);
         const std::string_view next = text.substr(0, text.find('\n'));
         if ((has_call(next) || has_operation(next)) && is_history(next))

@@ -144,7 +144,7 @@ int explain_command(const std::vector<std::string>& words) {
         std::string hint = fmt::format("did you mean '{}'?", fmt::join(similar, "' or '"));
         if (similar.empty()) hint = "'whitewater explain --all' lists all words";
         // A slash suggests a scenario such as @recipes/NAME, or a path, and not a typo.
-        if (word.find('/') != std::string::npos)
+        if (word.contains('/'))
             hint = word.starts_with('@')
                        ? "to read a scenario, use 'whitewater format NAME'"
                        : "for a failure folder, use 'whitewater replay FOLDER --explain'";

@@ -469,7 +469,7 @@ std::vector<std::string> similar_words(const std::string& word) {
         const std::size_t distance = std::min(scenarios::edit_distance(wanted, form),
                                               scenarios::edit_distance(wanted, without_check));
         const bool is_close = distance <= std::min(wanted.size() / 3, most_typos);
-        const bool contains_wanted = form.find(wanted) != std::string::npos;
+        const bool contains_wanted = form.contains(wanted);
         const bool is_check_of_wanted = form == raft::check_in(wanted);
         if (is_close || contains_wanted || is_check_of_wanted)
             by_distance.emplace(distance, entry.word);

@@ -185,8 +185,7 @@ class DigestText {
     void add_notes(const Digest& digest) {
         if (!is_brief()) text_ += printable_lines(digest.details);
         for (const std::string& note : digest.notes)
-            if (is_brief() || digest.details.find(note) == std::string::npos)
-                text_ += printable(note) + "\n";
+            if (is_brief() || !digest.details.contains(note)) text_ += printable(note) + "\n";
         if (!is_brief())
             for (const std::string& line : digest.reminders) text_ += printable(line) + "\n";
         for (const std::string& line : untried_lines(digest, length_))

@@ -103,7 +103,7 @@ void strip_file_markers(Bytes& bytes) {
     bytes.erase(bytes.begin(), bytes.end() - std::ssize(without_byte_order_mark(as_text(bytes))));
     while (!bytes.empty() && (bytes.back() == 0 || bytes.back() == end_of_dos_file))
         bytes.pop_back();
-    if (!contains(as_text(bytes), "\n"))
+    if (!as_text(bytes).contains("\n"))
         std::replace(bytes.begin(), bytes.end(), std::uint8_t{'\r'}, std::uint8_t{'\n'});
 }
 

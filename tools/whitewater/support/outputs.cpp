@@ -115,7 +115,7 @@ namespace {
 // A user's own page may have the same title, but hardly the same content security policy.
 bool holds_replay_page(std::string_view text) {
     const std::string_view head = text.substr(0, 2'000);
-    return contains(head, "<title>Whitewater</title>") && contains(head, "default-src 'none'");
+    return head.contains("<title>Whitewater</title>") && head.contains("default-src 'none'");
 }
 
 // Markdown with only headings parses as a scenario with only comments, so this requires a step.

@@ -35,7 +35,7 @@ void read_raft_options(const std::vector<std::string>& given, SimulationOptions&
         const std::size_t equals = option.find('=');
         const bool has_one_equals = equals != std::string::npos && equals == option.rfind('=');
         const bool has_name_and_value = equals != 0 && equals + 1 != option.size();
-        if (has_one_equals && has_name_and_value && option.find(' ') == std::string::npos)
+        if (has_one_equals && has_name_and_value && !option.contains(' '))
             options.add_settings({std::string(scenarios::raft_option_prefix) + option});
         else
             errors.push_back(about(
@@ -67,8 +67,7 @@ std::vector<Diagnostic> option_errors(const SimulationOptions& options,
 // the project's adapter with another class path.
 std::string main_class_or_command(const std::string& command) {
     const std::string last = command.substr(command.rfind(' ') + 1);
-    const bool is_class = command.find("java") != std::string::npos &&
-                          last.find('.') != std::string::npos && !last.starts_with('-');
+    const bool is_class = command.contains("java") && last.contains('.') && !last.starts_with('-');
     return is_class ? last : command;
 }
 

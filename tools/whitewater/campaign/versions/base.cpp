@@ -128,7 +128,7 @@ using OpenedRaft = Result<std::shared_ptr<Guest>>;
 bool looks_like_version(std::string_view name) {
     name.remove_prefix(name.starts_with('v') ? 1 : 0);
     return !name.empty() && std::isdigit(static_cast<unsigned char>(name[0])) != 0 &&
-           name.find('.') != std::string_view::npos && name.find("...") == std::string_view::npos;
+           name.contains('.') && !name.contains("...");
 }
 
 // Returns the name of the shipped adapter of which this one is a copy, or an empty string.
@@ -472,7 +472,7 @@ bool names_absolute_path_in(const fs::path& folder, const Project& project) {
     const std::string path = (fs::weakly_canonical(folder) / "").string();
     const std::array values{project.build.text, project.command.text, project.raft.text};
     return std::any_of(values.begin(), values.end(), [&path](const std::string& value) {
-        return value.find(path) != std::string::npos && !names_library(value);
+        return value.contains(path) && !names_library(value);
     });
 }
 

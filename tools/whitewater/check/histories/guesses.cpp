@@ -47,8 +47,7 @@ std::vector<TrimmedCell> trimmed_cells(const Log& log) {
         const std::vector<Datum> trimmed = cells_of(log.operations[i]);
         const std::vector<Datum> whole = cells_of(log.with_spaces->operations[i]);
         for (std::size_t j = 0; j < std::min(trimmed.size(), whole.size()); ++j)
-            if (whole[j].text != trimmed[j].text &&
-                whole[j].text.find(' ') != std::string_view::npos)
+            if (whole[j].text != trimmed[j].text && whole[j].text.contains(' '))
                 cells.push_back({log.operations[i].key, trimmed[j], whole[j]});
     }
     return cells;

@@ -305,7 +305,7 @@ Diagnostic no_model_error(const Log& log, const Logged& operation) {
     // Counters and sets both have "add", and the table lists it for counters. The reads decide.
     const bool is_set = operation.f == "add" && read_of_collection(log) != nullptr;
     for (const UnsupportedWorkload& workload : unsupported_workloads)
-        if (workload.operations.find(name) != std::string_view::npos)
+        if (workload.operations.contains(name))
             return unsupported_model_error(log, operation,
                                            is_set ? "set" : std::string(workload.model));
     return {
