@@ -26,16 +26,37 @@ jobs:
       - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libc6-dev
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0  # tools/dev/lint needs the history to tell which files are new
           persist-credentials: false
+      # Debian 12's toolchains are too old.
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache: false
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: '1.100'
+          components: clippy, rustfmt, llvm-tools
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: toolchains
+          condarc: 'channels: [conda-forge]'
+          create-args: gxx=16 cmake=4.4 openjdk=25 maven python=3.15 nodejs=26
+      # conda-forge's GCC has its own copy of the system's headers, which lacks Debian's libraries.
+      - name: Put the toolchains on the PATH
+        run: |
+          bin=$MAMBA_ROOT_PREFIX/envs/toolchains/bin
+          flags="--sysroot=/ -idirafter /usr/include/x86_64-linux-gnu -B/usr/lib/x86_64-linux-gnu"
+          mkdir /opt/compilers
+          for name in cc gcc c++ g++; do
+            printf '#!/bin/sh\nexec %s %s "$@"\n' "$bin/$name" "$flags" > "/opt/compilers/$name"
+            chmod +x "/opt/compilers/$name"
+          done
+          printf '%s\n' "$bin" /opt/compilers >> "$GITHUB_PATH"
       - if: github.ref_type != 'tag'  # a release is built from its sources alone
         uses: actions/cache@v4
         with:

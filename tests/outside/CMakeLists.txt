@@ -1,7 +1,7 @@
 # Somebody else's project. It uses Whitewater in one of three ways (WAY): only the linearizability
 # checker is installed, everything is installed, or Whitewater's sources are a subdirectory. It sets
 # nothing that Whitewater itself has to request, such as the C++ standard.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(outside LANGUAGES CXX)
 
 # This header causes a warning in every source file, Whitewater's included. Only Whitewater itself

@@ -1,4 +1,9 @@
-# The compiler's warnings. A project that includes Whitewater chooses its own.
+# The compiler's version, and its warnings. A project that includes Whitewater chooses its own.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Whitewater needs GCC 16 or later, but ${CMAKE_CXX_COMPILER} has the version "
+    "${CMAKE_CXX_COMPILER_VERSION}. Put a newer one on the PATH, or name it in CXX.")
+endif()
+
 add_library(whitewater_warnings INTERFACE)
 add_library(whitewater::warnings ALIAS whitewater_warnings)
 if(NOT PROJECT_IS_TOP_LEVEL)

@@ -36,7 +36,7 @@ STAND_INS = {
     r"\./tools/package": ("true", "outside/packages runs it"),
     r"(sudo )?apt(-get)? install \S*/whitewater_\*_amd64\.deb[\w -]*":
         ("true", "outside/packages unpacks the package, and uses it"),
-    r"sudo apt install cmake libgtest-dev librapidcheck-dev": ("true", "tools/setup installs them"),
+    r"sudo apt install libgtest-dev librapidcheck-dev": ("true", "tools/setup installs them"),
     r"git clone --branch (?P<tag>v[\d.]+) https://(?P<module>\S+) (?P<folder>\S+)":
         (FORK, "no test reaches that host; Go's registry has the files of the same tag"),
 }

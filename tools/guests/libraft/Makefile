@@ -4,4 +4,4 @@ HEADER = ../../../raft/guest ../../../../include
 OUT = .
 
 $(OUT)/libraft_adapter.so: libraft_adapter.c $(wildcard *.h)
-	$(CC) -O2 -Wall -shared -fPIC -o $@ $< $(addprefix -I,$(HEADER)) -lraft
+	$(CC) -std=gnu23 -O2 -Wall -shared -fPIC -o $@ $< $(addprefix -I,$(HEADER)) -lraft

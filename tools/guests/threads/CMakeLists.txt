@@ -1,5 +1,5 @@
 # Builds the example of a Raft with threads, and its adapter.
-cmake_minimum_required(VERSION 3.21)
+cmake_minimum_required(VERSION 4.4)
 project(threads LANGUAGES CXX)
 
 find_package(whitewater-kit REQUIRED)

@@ -1,11 +1,11 @@
 # Compiles the simulator to WebAssembly. `build` calls this with emscripten's toolchain.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(whitewater_live LANGUAGES CXX)
 
 get_filename_component(root ${CMAKE_CURRENT_SOURCE_DIR}/../../.. ABSOLUTE)
 file(STRINGS ${root}/CMakeLists.txt version REGEX "^project\\(whitewater VERSION")
 string(REGEX REPLACE ".*VERSION ([0-9.]+).*" "\\1" version "${version}")
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
 
 # emscripten must not see the headers of the machine, except for these libraries.
@@ -31,7 +31,7 @@ find_planted_bugs(${root} bugs changed)
 list(TRANSFORM changed PREPEND ${CMAKE_BINARY_DIR}/woven/ OUTPUT_VARIABLE woven)
 list(TRANSFORM changed PREPEND ${root}/ OUTPUT_VARIABLE originals)
 set(weave ${root}/scenarios/bugs/weave/weave.cpp)
-add_custom_command(OUTPUT weave DEPENDS ${weave} COMMAND c++ -std=c++20 ${weave} -o weave)
+add_custom_command(OUTPUT weave DEPENDS ${weave} COMMAND c++ -std=c++23 ${weave} -o weave)
 add_custom_command(OUTPUT ${woven} ${CMAKE_BINARY_DIR}/woven/planted_bugs.cpp
   DEPENDS weave ${bugs} ${originals}
   COMMAND ./weave ${root} ${CMAKE_BINARY_DIR}/woven ${bugs})

@@ -1,7 +1,7 @@
 # The programs of `core`. This project gets the kit through FetchContent.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(probes LANGUAGES CXX)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)  # the kit must export what it has to
 get_filename_component(root ../../../.. ABSOLUTE)
 include_directories(${root})
