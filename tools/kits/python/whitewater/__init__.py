@@ -45,7 +45,7 @@ These are the rarer limits:
 """
 # The kit has six layers. A module imports only from those that this list names before it.
 #
-# 1. Frames and mistakes: _python, _pipe, _mistakes, _checked, _exceptions.
+# 1. Frames and mistakes: _pipe, _mistakes, _checked, _exceptions.
 # 2. The types that an adapter sees: _clock, _requests, _status, _disk, _message, _description,
 #    _start, _server.
 # 3. One start of a server: _loop, _invoker, _connection, _network, _node.
@@ -53,7 +53,12 @@ These are the rarer limits:
 #    _actions.
 # 5. Replacements for parts of Python: _patches, _guards, _output, _watchdog.
 # 6. The entry points: _program for serve(), and _search for search().
-from . import _python  # noqa: F401
+import sys
+
+if sys.version_info < (3, 15):  # the modules below would fail with a syntax error
+    raise ImportError(f"the kit of Whitewater needs Python 3.15 or later, but {sys.executable} is "
+                      f"{sys.version.split()[0]}")
+
 from ._actions import (answer, apply, apply_delay, call, connect, fail, formed, leave, observe,
                        refuse, report, restore, send, serve_read, state, take_snapshot, warn)
 from ._description import Needs, Obeys, Quorum, Raft, Supports, paired_term
