@@ -5,6 +5,7 @@
 #include <whitewater.h>
 
 #include <algorithm>
+#include <cstdint>
 #include <cstdlib>
 #include <exception>
 #include <functional>
