@@ -161,7 +161,7 @@ RC_GTEST_PROP(CommandCodec, DecodesOnlyValidMessagesFromDamagedBytes, ()) {
 TEST(CommandCodec, RejectsUnknownKindsStatusesAndOutcomes) {
     Command command;
     command.client = client(1);
-    command.kind = static_cast<OperationKind>(5);
+    command.kind = static_cast<OperationKind>(6);
     Bytes bytes;
     encode(command, bytes);
     EXPECT_FALSE(decode_command(bytes).has_value());

@@ -24,6 +24,15 @@ Scenario Generator::scenario() {
     return scenario;
 }
 
+namespace {
+
+// A call would need a state machine.
+OperationKind of_store(OperationKind kind) {
+    return kind == OperationKind::call ? OperationKind::get : kind;
+}
+
+}  // namespace
+
 std::string Generator::written(const std::string& value, const std::string& key) {
     ClientOperation write;
     write.client = any_client();
@@ -107,7 +116,7 @@ std::vector<Outcome> Generator::outcomes(const ClientOperation& operation, std::
 ClientOperation Generator::operation() {
     ClientOperation o;
     o.client = any_client();
-    o.kind = any_word<OperationKind>();
+    o.kind = of_store(any_word<OperationKind>());
     o.key = text();
     if (o.kind == OperationKind::cas) o.expected = written(text(), o.key);
     if (o.kind != OperationKind::get && o.kind != OperationKind::remove) o.value = text();
@@ -127,7 +136,8 @@ Load Generator::load() {
     for (const NodeId id : listed) l.clients.emplace_back(id);
     if (maybe()) l.clients = {clients()};
     const Ratio puts = ratio(1'000'000);
-    l.mix = {{OperationKind::put, puts}, {any_word<OperationKind>(), Ratio{Ratio::one - puts.ppm}}};
+    l.mix = {{OperationKind::put, puts},
+             {of_store(any_word<OperationKind>()), Ratio{Ratio::one - puts.ppm}}};
     if (l.mix[1].kind == OperationKind::put) l.mix = {{OperationKind::put, Ratio{Ratio::one}}};
     l.keys = between(1, 9);
     l.every = durations();

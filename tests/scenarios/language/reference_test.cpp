@@ -68,7 +68,8 @@ TEST(Reference, ShowsTheRealDefaults) {
         // A table shows the three snapshot settings. The others have no default.
         using enum Setting;
         const std::set<Setting> left_out{
-            raft_snapshot_every, raft_keep, raft_chunk, mutation, must, log, requirements, option};
+            raft_snapshot_every, raft_keep, raft_chunk, mutation, must, log,
+            requirements,        option,    application};
         for (const SettingRow& row : setting_rows())
             EXPECT_NE(written.contains(row.setting), left_out.contains(row.setting)) << row.words;
     }

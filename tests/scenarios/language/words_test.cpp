@@ -46,12 +46,24 @@ TEST(Lexer, QuotesMayContainAnyCharactersAndEscapes) {
     EXPECT_EQ(lex_line(R"("")", 1).tokens[0].kind, Token::Kind::quoted);
 }
 
+TEST(Lexer, OnlyACallMayHaveAnyBytes) {
+    for (const char* step : {R"(c1 put x "\xE2\x80")", R"(c1 get "\x80")"}) {
+        const Result<Scenario> wrong = parse(step, "");
+        ASSERT_FALSE(wrong) << step;
+        EXPECT_EQ(wrong.errors().front().message, "these escapes are not valid UTF-8");
+    }
+    const Result<Scenario> call = parse(
+        "application Bank\n"
+        R"(c1 call "\x80" -> "\xFF")",
+        "");
+    ASSERT_TRUE(call);
+    EXPECT_EQ(call.value().steps.front().text, R"(c1 call "\x80" -> "\xFF")");
+}
+
 TEST(Lexer, MistakesInQuotesAreFound) {
     EXPECT_NE(lex_line("put \"x", 1).mistake, "");
     EXPECT_EQ(lex_line("put \"x", 1).mistake_at.column, 5);
     EXPECT_NE(lex_line(R"("\q")", 1).mistake, "");
-    EXPECT_EQ(lex_line(R"("\xE2\x80")", 1).mistake, "these escapes are not valid UTF-8");
-    EXPECT_NE(lex_line(R"("\x80")", 1).mistake, "");
     EXPECT_NE(lex_line(R"("\x4")", 1).mistake, "");
     EXPECT_NE(lex_line(R"("\)", 1).mistake, "");
     EXPECT_NE(lex_line("\"a\x01\"", 1).mistake, "");

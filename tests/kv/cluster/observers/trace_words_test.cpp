@@ -117,7 +117,7 @@ TEST(TraceSchema, NamesEveryKindOnceInOrderAndEveryLabel) {
     EXPECT_EQ(words_in(schema, "result"), static_cast<std::size_t>(ResultWord::timeout) + 1);
     EXPECT_EQ(words_in(schema, "evidence"), raft::evidence_count);
     EXPECT_EQ(words_in(schema, "effect"), static_cast<std::size_t>(Effect::expired) + 1);
-    EXPECT_EQ(words_in(schema, "operation"), static_cast<std::size_t>(OperationKind::cas) + 1);
+    EXPECT_EQ(words_in(schema, "operation"), static_cast<std::size_t>(OperationKind::call) + 1);
 }
 
 // The table lists each kind with the names of its fields, as in `sync_failed(file, ticket)`.
