@@ -99,8 +99,8 @@ impl Search {
             .arg("--version")
             .output()
             .map_err(|error| format!("can't start {name:?}: {error}\n{INSTALL}"))?;
-        let test = env::current_exe()?; // such as target/debug/deps/mine-5f0c21ab
-        let target = test.ancestors().nth(3).ok_or(NEEDS_CARGO)?.join("whitewater");
+        let test = env::current_exe()?; // such as target/debug/build/mine/5f0c/out/mine-5f0c
+        let target = test.ancestors().nth(6).ok_or(NEEDS_CARGO)?.join("whitewater");
         let folder = target.join(format!("{}-{}", process::id(), COUNT.fetch_add(1, Relaxed)));
         let (adapter, results) = (folder.join("adapter.so"), folder.join("results"));
         _ = fs::remove_dir_all(&folder); // an earlier process may have had our ID
