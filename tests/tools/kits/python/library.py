@@ -11,7 +11,7 @@ from os import urandom
 from random import randint
 from time import monotonic
 
-LOOP, AT_IMPORT, counter = asyncio.get_event_loop(), random.random(), itertools.count()
+LOOP, AT_IMPORT, counter = asyncio.new_event_loop(), random.random(), itertools.count()
 print("a line during the import")
 
 

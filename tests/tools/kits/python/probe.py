@@ -6,6 +6,7 @@ ends as a finding. The tests read what the other cases print.
 import asyncio
 import datetime
 import gc
+import inspect
 import json
 import logging
 import os
@@ -151,7 +152,7 @@ async def call_others(server):
     print(await asyncio.gather(ww.call(2, EMPTY, timeout=1), return_exceptions=True))
 
 
-CASES = {name: case for name, case in globals().items() if asyncio.iscoroutinefunction(case)} | {
+CASES = {name: case for name, case in globals().items() if inspect.iscoroutinefunction(case)} | {
     "text": lambda s: ww.send(2, ww.Message("hi")),  # text says: Message.data is 'hi'; make it by
     "bare": lambda s: ww.send(2, b"hi"),  # bare says: make it a whitewater.Message
     "self": lambda s: ww.send(1, EMPTY),  # self says: can't send to itself

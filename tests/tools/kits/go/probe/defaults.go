@@ -2,7 +2,11 @@
 
 package main
 
+import "time"
+
 func noteDefaults() {
+	time.Sleep(20 * time.Millisecond) // a run without any event would be vacuous
+
 	// Before Go 1.21, this recovers nil.
 	defer func() { note("nil panic:", recover() == nil) }()
 	panic(nil)
