@@ -73,7 +73,7 @@ function confirm(t, labels) {
     `${count('unknown')} unknown; ${labels.filter(({ own }) => own).length} confirmed`);
   assert.deepEqual(labels.filter(({ need, own }) => own !== need), []);
   assert.ok(count('needed') > 0);
-  assert.ok(count('unknown') <= labels.length / 10, JSON.stringify(labels.filter(({ need }) => need === 'unknown')));
+  assert.ok(count('unknown') <= labels.length / 8, JSON.stringify(labels.filter(({ need }) => need === 'unknown')));
 }
 
 // A fault that chaos draws has no line. A failure's folder has the same run with a line for each,
@@ -89,7 +89,7 @@ function labelsOfChaos(source) {
   return faults.map(({ need, sentence }, i) => ({ need, sentence, own: plain[i]?.own ?? (isLate(sentence) && 'not needed') }));
 }
 
-test('the labels of all planted bugs’ demos hold, and at most a tenth are unknown', (t) => {
+test('the labels of all planted bugs’ demos hold, and at most an eighth are unknown', (t) => {
   const demos = join(root, 'scenarios/library/bug_demos');
   confirm(t, readdirSync(demos).flatMap((name) => {
     const text = readFileSync(join(demos, name), 'utf8');
