@@ -51,8 +51,8 @@ export class Spotlight {
     this.faults = this.isEmpty ? [] : this.featuredFaults(report);
     const acted = this.faults.map(({ tested }) => tested?.acted ?? []);
     const ends = acted.flat().filter((seq) => run.kindName(seq) !== 'send');
-    this.retries = acted.flatMap((seqs) =>
-      seqs.filter((seq) => run.kindName(seq) === 'deliver' && run.trace.events.msg[seq] !== seqs[0]));
+    this.retries = acted.flatMap((seqs) => seqs.filter((seq) =>
+      run.kindName(seq) === 'deliver' && run.trace.events.msg[seq] !== seqs[0]));
     this.arrivals = distinct([...events.map((seq) => this.arrivalOf(seq)), this.input, ...ends]);
     // A finding about an entry, such as a lost write, is also about the operation in that entry.
     const entries = this.isEmpty ? [] : report.findings[0]?.entries.slice(0, 2) ?? [];
