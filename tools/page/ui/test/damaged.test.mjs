@@ -71,7 +71,7 @@ const cases = [
   ['from a newer version', withHeader(bytes, '"version":4,', '"version":9,'), /version 9 of the format.*newer/],
   ['not a trace', new TextEncoder().encode('{"hello":"world"}'), /not a (binary )?trace/],
   ['in JSON Lines', new TextEncoder().encode('{"format":"whitewater-trace","version":1'), /JSON Lines|cut off|not a trace/],
-  ['compressed', new Uint8Array([0x1f, 0x8b, 8, 0]), /gzip/],
+  ['compressed', new Uint8Array([0x1f, 0x8b, 8, 0]), /unpack it first/],
   ['transferred as text', new Uint8Array([0x89, 0x57, 0x57, 0x54, 0x0a, 0x1a]), /transfer|cut off/],
   ['empty', new Uint8Array(), /empty/],
   ['with a wrong length of its header', bytes.map((byte, i) => (i === 10 ? byte ^ 1 : byte)), /header is corrupt: its length is wrong/],
