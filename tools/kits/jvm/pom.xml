@@ -6,7 +6,7 @@
   <version>0-SNAPSHOT</version>
 
   <properties>
-    <!-- The kit needs JDK 25. But adapters compile its sources, and older ones name this release. -->
+    <!-- Adapters compile these sources, and those of earlier versions name this release. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <jacoco.version>0.8.16</jacoco.version>
