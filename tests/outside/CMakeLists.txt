@@ -3,6 +3,7 @@
 # nothing that Whitewater itself has to request, such as the C++ standard.
 cmake_minimum_required(VERSION 4.4)
 project(outside LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # saves a pass over each source
 
 # This header causes a warning in every source file, Whitewater's included. Only Whitewater itself
 # treats it as an error.

@@ -192,6 +192,7 @@ std::shared_ptr<OwnFiles> World::State::durable_copy(const std::shared_ptr<OwnFi
 }
 
 const FileTree* World::files_at_start(NodeId id) const {
+    if (!machines().contains(id)) return nullptr;  // an earlier one has failed at its first start
     const Host& host = state_->host(id);
     if (!host.files) return nullptr;
     return host.is_up ? &host.files->at_start : &host.files->record.files();

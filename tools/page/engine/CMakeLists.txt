@@ -1,6 +1,7 @@
 # Compiles the simulator to WebAssembly. `build` calls this with emscripten's toolchain.
 cmake_minimum_required(VERSION 4.4)
 project(whitewater_live LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # saves a pass over each source
 
 get_filename_component(root ${CMAKE_CURRENT_SOURCE_DIR}/../../.. ABSOLUTE)
 file(STRINGS ${root}/CMakeLists.txt version REGEX "^project\\(whitewater VERSION")

@@ -43,6 +43,7 @@ TEST_F(FilesInTheWorld, AHaltKeepsTheCacheAndAwaitsTheRepair) {
     ASSERT_TRUE(world.is_up(n1));
     take("create c");
     EXPECT_EQ(describe_files(*world.files_at_start(n1)), "a=o1 b=");
+    EXPECT_EQ(world.files_at_start(node(9)), nullptr);
     EXPECT_EQ(after(Crash{losing}), "a=o1");
 }
 

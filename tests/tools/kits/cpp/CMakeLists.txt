@@ -1,6 +1,7 @@
 # The programs of `core`. This project gets the kit through FetchContent.
 cmake_minimum_required(VERSION 4.4)
 project(probes LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # saves a pass over each source
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)  # the kit must export what it has to
 get_filename_component(root ../../../.. ABSOLUTE)

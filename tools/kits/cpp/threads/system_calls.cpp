@@ -131,6 +131,8 @@ constexpr CallRow call_table[] = {
     {SYS_faccessat2, check_access},
     {SYS_linkat, link_path},
     {SYS_fchmodat, change_mode_of_path},
+    {SYS_stat, in_working_folder<describe_path, 2>},  // of libraries built for an older C library
+    {SYS_lstat, in_working_folder<describe_path, 2, AT_SYMLINK_NOFOLLOW>},
     {SYS_access, in_working_folder<check_access, 2>},
     {SYS_readlink, in_working_folder<read_link, 3>},
     {SYS_mkdir, in_working_folder<make_folder, 2>},

@@ -1,6 +1,7 @@
 # The adapters of `host`.
 cmake_minimum_required(VERSION 4.4)
 project(host_probes LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # saves a pass over each source
 set(CMAKE_CXX_STANDARD 17)  # the oldest that the kit supports
 find_package(whitewater-kit REQUIRED)
 

@@ -4,6 +4,7 @@
 
 #include <whitewater.h>
 
+#include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
