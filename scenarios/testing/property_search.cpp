@@ -202,9 +202,10 @@ class PropertySearch::State {
                 return replay(scenarios::FailureFolder(*folder));
             const std::string first = "failure_of_" + SearchesOfTest{searches_.test, 1}.file_name();
             if (name == first || name.starts_with(first + ".")) return Objection{};
-            return shared_.about_test(
-                Objection::Kind::skip,
-                "no case has run, because WHITEWATER_REPLAY names no folder called " + first);
+            if (!name.starts_with("failure_of_"))
+                return shared_.about_test(
+                    Objection::Kind::mistake,
+                    "WHITEWATER_REPLAY: this test's folder is called " + first);
         }
         if (test_.wanted_case.empty() || test_.wanted_case == id_) return std::nullopt;
         if (test_.wanted_case.starts_with(test + "#")) return Objection{};

@@ -14,15 +14,17 @@ set(WHITEWATER_WARNINGS_AS_ERRORS OFF CACHE STRING
   "Treat warnings as errors: ON, OFF, or TESTED (only with the toolchains that our CI uses)")
 set(toolchain "${CMAKE_SYSTEM_PROCESSOR} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}")
 if(WHITEWATER_WARNINGS_AS_ERRORS STREQUAL TESTED
-    AND NOT "${toolchain} fmt ${fmt_VERSION}" MATCHES "^x86_64 (GNU 12\\.2|Clang 14)\\..* fmt 9\\.")
+    AND NOT "${toolchain} fmt ${fmt_VERSION}" MATCHES "^x86_64 (GNU 16|Clang 14)\\..* fmt 9\\.")
   set(WHITEWATER_WARNINGS_AS_ERRORS OFF)
 endif()
 
-# The four warnings that are off depend on what GCC inlines, and misfire in the standard library.
+# Four of the warnings that are off depend on what GCC inlines, and misfire in the standard library.
+# The fifth suspects each function that takes a temporary and returns a reference.
 target_compile_options(whitewater_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wswitch-enum
   $<$<CXX_COMPILER_ID:GNU>:-Wmissing-declarations
-    -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-maybe-uninitialized>
+    -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-maybe-uninitialized
+    -Wno-dangling-reference>
   $<$<BOOL:${WHITEWATER_WARNINGS_AS_ERRORS}>:-Werror>)
 
 # Objects don't contain the checkout's path, so a compiler cache can reuse them in another checkout.

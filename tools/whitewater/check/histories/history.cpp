@@ -55,8 +55,9 @@ std::vector<std::string> hidden_differences(const linearizability::Log& log,
     const auto look_at = [&](const linearizability::Datum& value, int line) {
         const std::string text = text_of(value);
         if (!texts.insert(text).second || sentences.size() == most_sentences) return;
-        const auto [entry, is_first] = first_by_short_form.try_emplace(
-            linearizability::describe(linearizability::ValueView(text)), Seen{text, line});
+        std::string form = linearizability::describe(linearizability::ValueView(text));
+        if (form.ends_with(')')) form.erase(form.rfind(", hash "));
+        const auto [entry, is_first] = first_by_short_form.try_emplace(form, Seen{text, line});
         if (is_first) return;
         const Seen& other = entry->second;
         const auto position = static_cast<std::size_t>(
