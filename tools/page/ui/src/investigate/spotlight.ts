@@ -16,7 +16,10 @@ export interface FeaturedFault {
   node: number; // that server, or the message's sender
 }
 
-const mostFeatured = 5; // of the needed faults; the others keep their color in the common rows
+// Up to five needed faults each get a row. Of more, only the last three do, which leaves room for
+// the lanes. The others keep their color in the common rows.
+const mostFeatured = 5;
+const featuredOfMany = 3;
 const mostEventsSearched = 5000;
 
 export class Spotlight {
@@ -82,7 +85,8 @@ export class Spotlight {
     const { run } = this;
     const { cause, node } = run.trace.events;
     const isListed = (seq: Seq) => this.events.includes(seq);
-    const needed = faults.filter(({ need }) => need === 'needed').slice(-mostFeatured)
+    const allNeeded = faults.filter(({ need }) => need === 'needed');
+    const needed = allNeeded.slice(allNeeded.length > mostFeatured ? -featuredOfMany : 0)
       .filter(({ events }) => !events.some(isListed)).map(({ events }) => events[0]);
     return distinct([...needed, ...this.events]).flatMap((on) => {
       const [fault, tested] = [run.faults.at(on), this.tested.get(on)];
