@@ -347,10 +347,15 @@ std::string args_of(const Record& record, const std::string& words) {
     return args + fmt::format(R"(,"words":{}}})", json_string(words));
 }
 
+struct MessageLayout {
+    const std::vector<Arrow>& arrows;
+    MessageTracks& tracks;
+};
+
 // Writes one event. A send, a delivery, or a loss is a slice of one microsecond, because Perfetto's
 // arrows connect only slices. Any other event is an instant.
-void write_event(const Record& record, const EventFormatter& formatter,
-                 const std::vector<Arrow>& arrows, MessageTracks& tracks, PerfettoEvents& events) {
+void write_event(const Record& record, const EventFormatter& formatter, MessageLayout layout,
+                 PerfettoEvents& events) {
     std::string kind(formatter.kind_of(record));
     // The kind becomes the category, which PerfettoEvents writes into the JSON without escaping.
     for (char& c : kind)
@@ -365,7 +370,8 @@ void write_event(const Record& record, const EventFormatter& formatter,
         return events.instant({record.node, own_track, record.time},
                               kind == "violation" ? all_tracks : track, label);
     }
-    const TrackPoint point = tracks.next(record.node, record.time);
+    const std::vector<Arrow>& arrows = layout.arrows;
+    const TrackPoint point = layout.tracks.next(record.node, record.time);
     events.slice(point, microseconds(1), label);
     // A duplicated message has several arrows, so an arrow's ID is the event at which it ends.
     for (auto arrow = std::lower_bound(arrows.begin(), arrows.end(), Arrow{record.seq, 0});
@@ -408,7 +414,7 @@ void write_trace_events(const Trace& trace, const EventFilter& filter, TextBuffe
         states.follow(record, trace.text_of(record.seq));
         for (; fact != trace.facts.end() && fact->seq == record.seq; ++fact)
             states.follow(*fact, record.time);
-        if (wanted[record.seq - 1]) write_event(record, formatter, arrows, tracks, events);
+        if (wanted[record.seq - 1]) write_event(record, formatter, {arrows, tracks}, events);
     }
     states.finish(trace.records.empty() ? Time{0} : trace.records.back().time);
     // The names of processes and tracks come last, because the number of lanes is known only at the

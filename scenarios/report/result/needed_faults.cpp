@@ -104,6 +104,7 @@ std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanat
 
     // Time may run out, so begin with the last fault before the failure, and go backward.
     std::vector<TestedFault*> order;
+    order.reserve(faults.size());
     for (TestedFault& fault : faults) order.push_back(&fault);
     const auto later = std::find_if(order.begin(), order.end(), [&](const TestedFault* fault) {
         return fault->events.front() > failure.event;
