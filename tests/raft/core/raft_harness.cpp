@@ -310,7 +310,8 @@ void RaftHarness::send_ready_messages(Member& member, const Effects& effects) {
     for (const auto& held : member.held) {
         if (!may_go(held)) continue;
         const auto message = decode(held.second);
-        add_line(fmt::format("    -> {}: {}", name_of(held.first.to), to_text(*message)));
+        const std::string text = message ? to_text(*message) : "a message that nobody accepts";
+        add_line(fmt::format("    -> {}: {}", name_of(held.first.to), text));
         links_[{member.settings.self, held.first.to}].push_back(held.second);
     }
     std::erase_if(member.held, may_go);

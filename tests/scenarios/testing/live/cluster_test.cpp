@@ -135,7 +135,7 @@ TEST(LiveCluster, RecordsTheStrongerExpectation) {
         Reply().expect_ok();
     });
     EXPECT_PRED_FORMAT2(IsSubstring, "-> none", report);
-    EXPECT_PRED_FORMAT2(IsSubstring, "the result of no call", report);
+    EXPECT_PRED_FORMAT2(IsSubstring, "the result of no operation", report);
 }
 
 TEST(LiveCluster, DiscardsCases) {
