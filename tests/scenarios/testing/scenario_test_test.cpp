@@ -56,7 +56,8 @@ TEST(ScenarioParts, TakeTheirShareOfEveryHundredSeeds) {
     const std::string lines = ::testing::internal::GetCapturedStdout();
     ::unsetenv("WHITEWATER_SEEDS");
     ::unsetenv("WHITEWATER_VERBOSE");
-    EXPECT_TRUE(lines.contains("\nexempt in 30 of 30 runs: ")) << lines;
+    EXPECT_TRUE(lines.starts_with("  tested: Whitewater's own Raft\nexempt in 30 of 30 runs: "))
+        << lines;
     EXPECT_NE(lines.find("first with seed 26: "), std::string::npos) << lines;
 }
 
