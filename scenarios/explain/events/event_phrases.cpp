@@ -180,7 +180,7 @@ const EventPhrase* phrase_in(std::span<const EventPhrase> table, std::string_vie
 }  // namespace
 
 const EventPhrase* phrase_for(std::string_view kind) {
-    return !kind.contains(' ') ? phrase_in(phrases, kind) : phrase_in(label_phrases, kind);
+    return kind.contains(' ') ? phrase_in(label_phrases, kind) : phrase_in(phrases, kind);
 }
 
 const EventPhrase* phrase_for_skip(std::string_view reason) {

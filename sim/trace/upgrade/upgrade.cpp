@@ -20,7 +20,7 @@ constexpr DetailKey learners_key{34};
 // Reads a configuration such as "n1 n2 n3", or a joint one such as "n1 n2 -> n2 n3, learners n4".
 void read_configuration(std::string_view text, DetailList& details) {
     const std::string_view voters = text.substr(0, text.find(','));
-    const std::size_t arrow = !voters.contains("->") ? 0 : voters.find("->");
+    const std::size_t arrow = voters.contains("->") ? voters.find("->") : 0;
     details.add(voters_key, addresses_in(voters.substr(arrow)))
         .add(old_voters_key, addresses_in(voters.substr(0, arrow)))
         .add(learners_key, addresses_in(text.substr(voters.size())));

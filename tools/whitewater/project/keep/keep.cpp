@@ -76,7 +76,7 @@ Result<std::string> project_file_with_entry(const scenarios::Project& project,
     std::vector<std::string> lines{"", "[[known]]", "failure = " + toml_text(path),
                                    "reason  = " + toml_text(request.reason)};
     if (!request.link.empty()) lines.push_back("link    = " + toml_text(request.link));
-    const char* line_end = !toml.contains("\r\n") ? "\n" : "\r\n";
+    const char* line_end = toml.contains("\r\n") ? "\r\n" : "\n";
     if (!toml.empty() && !toml.ends_with('\n')) toml += line_end;
     for (const std::string& line : lines) toml += line + line_end;
     const Result<scenarios::Project> extended = scenarios::parse_project(toml, project.file);

@@ -125,7 +125,7 @@ std::string highlighted(std::string_view line) {
     // An arrow in the heading marks the step that is the cause (explanation_text.cpp).
     if (is_step_heading(words))
         return with_part_painted(line, indent, std::string_view::npos,
-                                 !words.contains("<-") ? Style::faint : Style::bad);
+                                 words.contains("<-") ? Style::bad : Style::faint);
     if (words.find_first_not_of('^') == std::string_view::npos)
         return with_part_painted(line, indent, std::string_view::npos, Style::bad);
     if (const std::size_t fails = line.rfind(" fails:");
