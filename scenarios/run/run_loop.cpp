@@ -37,6 +37,7 @@ RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
     steps_.administrator().avoid(fitted_.lacking());
     for (const FaultKind kind : options.inert) steps_.make_inert(kind);
     steps_.make_inert(options.inert_fault);
+    steps_.make_lenient_before(options.lenient_before);
 }
 
 kv::ClusterSettings RunLoop::settings() {

@@ -62,8 +62,8 @@ int line_reached(const sim::Trace& trace, sim::Seq event) {
 // Labels the fault with the result of the run without it. `last_line` is that of the failure.
 void conclude_experiment(TestedFault& fault, const RunResult& without, const Finding& failure,
                          int last_line) {
-    // Without `crash n3`, `await n3 is down` may outlast the failure's time, but the steps that
-    // provoke the failure never begin.
+    // Without `crash n3`, `always n3 is down` may fail after the failure's time, but before the
+    // steps that provoke the failure begin.
     const int failed_line = without.findings.empty() ? 0 : without.findings.front().where.line;
     const bool is_derailed = failed_line != 0 && failed_line < last_line;
     // A run that has done all its steps may well be shorter than one that stalled.
@@ -113,12 +113,12 @@ std::vector<TestedFault> test_faults(const sim::Trace& trace, const kv::Explanat
     std::vector<sim::Seq> inert_faults{0};  // the control, with all faults
     for (const TestedFault* fault : order) inert_faults.push_back(fault->events.front());
 
-    const std::vector<RunResult> results = repeat(inert_faults);
+    const int last_line = line_reached(trace, failure.event);
+    const std::vector<RunResult> results = repeat({inert_faults, last_line});
     if (results.empty()) return faults;
     // The trace of a run that has killed its process has no fingerprint.
     const bool is_same_run = trace.fingerprint == 0 || trace.fingerprint == results[0].fingerprint;
     if (!is_same_run || !has_failure(results[0], failure)) return {};
-    const int last_line = line_reached(trace, failure.event);
     for (std::size_t i = 1; i < results.size(); ++i) {
         TestedFault& fault = *order[i - 1];
         conclude_experiment(fault, results[i], failure, last_line);

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "scenarios/explain/explanation.hpp"
+#include "scenarios/run/setup/run_options.hpp"
 #include "scenarios/verdict/run_result.hpp"
 #include "sim/trace/trace.hpp"
 
@@ -40,9 +41,22 @@ struct TestedFault {
     FaultEffect effect{};   // only of a needed fault
 };
 
-// Repeats the run once for each value of RunOptions::inert_fault, and returns the results in that
-// order. If time runs out, it returns only the first ones.
-using Repetitions = std::function<std::vector<RunResult>(const std::vector<sim::Seq>&)>;
+struct FaultExperiments {
+    std::vector<sim::Seq> inert_faults;  // each is the RunOptions::inert_fault of one run
+    // The last step before the failure. Without `crash n3`, `await n3 is down` times out. So the
+    // steps before this line are lenient, and those that provoke the failure still get their turn.
+    int last_line = 0;
+
+    RunOptions options_of(std::size_t index, RunOptions options) const {
+        options.inert_fault = inert_faults[index];
+        options.lenient_before = last_line;
+        return options;
+    }
+};
+
+// Does the experiments, and returns their results in order. If time runs out, it returns only the
+// first ones.
+using Repetitions = std::function<std::vector<RunResult>(const FaultExperiments&)>;
 
 // Returns the scenario's faults in the order of time, each with its need for the failure that the
 // report opens with. Returns none if the run passed, or if `repeat` doesn't reproduce the trace.

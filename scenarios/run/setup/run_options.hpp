@@ -69,6 +69,7 @@ struct RunOptions {
     std::function<std::optional<Abort>(const Scenario&, const RunOptions&)> foresee_abort{};
     // If not 0, the fault that would begin with this event hits nothing. See needed_faults.hpp.
     sim::Seq inert_fault = 0;
+    int lenient_before = 0;  // the steps before this line run as with `lenient on`
 
     raft::Gravity lightest_failure() const { return fail_on.value_or(raft::default_fail_on(raft)); }
 };

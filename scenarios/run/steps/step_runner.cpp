@@ -78,16 +78,20 @@ void StepRunner::wake_up() {
     }
 }
 
+bool StepRunner::is_lenient(const Step& step) const {
+    return scenario_.setup.is_lenient || step.at.line < lenient_before_;
+}
+
 // `lenient on` forgives a step that didn't get the cluster where the scenario wanted it: a refusal,
 // a timeout, or a step that can't apply. It doesn't forgive what the cluster did wrong.
 bool StepRunner::may_skip_failure() const {
     const std::string& name = failure_->name;
     const bool is_assertion = name == "expect" || name == "always" || name == "never";
-    return scenario_.setup.is_lenient && !is_assertion && !has_wrong_answer_ && name != "stop";
+    return !is_assertion && !has_wrong_answer_ && name != "stop" && is_lenient(*failed_step_);
 }
 
 bool StepRunner::fails_silently(const Step& step) {
-    if (!first_skipped_ || step.is_quality || has_wrong_answer_) return false;
+    if (!first_skipped_ || !is_lenient(step) || step.is_quality || has_wrong_answer_) return false;
     failure_.emplace();
     failed_step_ = &step;
     return true;

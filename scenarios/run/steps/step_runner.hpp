@@ -85,6 +85,7 @@ class StepRunner {
 
     void make_inert(FaultKind kind) { injector_.make_inert(kind); }
     void make_inert(sim::Seq fault_on) { injector_.make_inert(fault_on); }
+    void make_lenient_before(int line) { lenient_before_ = line; }
     Conditions conditions() const;
     const FaultCounts& faults() const { return faults_; }
     const std::vector<std::unique_ptr<ChaosRun>>& chaos_runs() const { return chaos_runs_; }
@@ -158,6 +159,7 @@ class StepRunner {
     // Adds a step to the trace, or a round if `action` is null. It causes the next events.
     void announce(const std::string& text, int line, const Action* action);
     void wake_up();
+    bool is_lenient(const Step& step) const;
     bool may_skip_failure() const;
     // Fails the step without composing a sentence, if it will be skipped and nobody will read that.
     // Returns false otherwise. REQUIRES: it is no assertion and no `stop`.
@@ -249,6 +251,7 @@ class StepRunner {
     const Step* failed_step_ = nullptr;
     std::size_t begun_count_ = 0;
     std::optional<Finding> first_skipped_;
+    int lenient_before_ = 0;
     std::vector<Finding> missed_qualities_;
     std::set<std::ptrdiff_t> missed_steps_;  // the indexes of their steps
     bool has_missed_answer_ = false;

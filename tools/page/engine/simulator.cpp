@@ -34,15 +34,14 @@ std::string problems_json(const std::vector<Diagnostic>& errors) {
 
 // Repeats the run without each fault. The module has no clock, so a number of events stands for the
 // second that the experiments may take.
-std::vector<scenarios::RunResult> results_without(const std::vector<sim::Seq>& inert_faults,
-                                                  const scenarios::Scenario& scenario,
-                                                  scenarios::RunOptions options) {
+std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& experiments,
+                                             const scenarios::Scenario& scenario,
+                                             scenarios::RunOptions options) {
     options.trace = nullptr;
     options.max_events = 1'000'000;
     std::vector<scenarios::RunResult> results;
-    for (const sim::Seq fault : inert_faults) {
-        options.inert_fault = fault;
-        scenarios::RunResult result = scenarios::run(scenario, options);
+    for (std::size_t i = 0; i < experiments.inert_faults.size(); ++i) {
+        scenarios::RunResult result = scenarios::run(scenario, experiments.options_of(i, options));
         if (result.figures.records >= options.max_events) break;
         options.max_events -= result.figures.records;
         results.push_back(std::move(result));
@@ -67,9 +66,9 @@ Parts simulate(const scenarios::Scenario& scenario, scenarios::RunOptions option
     scenarios::ReplayReport report = scenarios::report_of(result.findings, trace, explanation);
     report.verdict = result.verdict;
     if (mode == scenarios::ExplainMode::with_explanation)
-        report.faults =
-            scenarios::test_faults(trace, explanation, [&](const std::vector<sim::Seq>& faults) {
-                return results_without(faults, scenario, options);
+        report.faults = scenarios::test_faults(
+            trace, explanation, [&](const scenarios::FaultExperiments& experiments) {
+                return results_of(experiments, scenario, options);
             });
     Parts parts{"[]", scenarios::report_json(report), fmt::format("{:016x}", result.fingerprint)};
     parts.emplace_back(as_text(ByteView(to_binary(trace))));

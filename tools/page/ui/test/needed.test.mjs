@@ -27,8 +27,9 @@ function reportOfText(text, options = []) {
 }
 
 // Runs the scenario without the fault in one line. `bridge all` divides nothing, but like any
-// partition it replaces the last one. A repair that finds nothing to do becomes `just in case`.
-function resultWithout(text, line, options) {
+// partition it replaces the last one. A repair that finds nothing to do becomes `just in case`. Any
+// other step that fails before the failure, except an assertion, becomes a wait of the same length.
+function resultWithout(text, line, failure, options) {
   const lines = text.split('\n');
   lines[line - 1] = /^\s*(partition|bridge)/.test(lines[line - 1]) ? 'bridge all just in case' : '';
   for (;;) {
@@ -37,13 +38,19 @@ function resultWithout(text, line, options) {
     const result = JSON.parse(stdout.split('\n')[0]);
     const idle = result.findings.find(({ name, line: number }) =>
       name === 'selector' && /^\s*(restart|resume|heal)(?!.*just in case)/.test(lines[number - 1]));
-    if (!idle) return result;
-    lines[idle.line - 1] = lines[idle.line - 1].replace(/\s*(#.*)?$/, ' just in case');
+    const step = result.findings.find(({ name, line: number }) => number && !/^(expect|always|never)$/.test(name));
+    if (idle) {
+      lines[idle.line - 1] = lines[idle.line - 1].replace(/\s*(#.*)?$/, ' just in case');
+    } else if (step && result.verdict !== 'vacuous' && precedes(text, step.line, failure, options)) {
+      lines[step.line - 1] = `at ${step.at_us}us`;
+    } else {
+      return result;
+    }
   }
 }
 
-// Returns true if the result's failed step precedes the failure: the steps up to it don't cause that.
-function isDerailed(text, { findings: [{ line }] }, failure, options) {
+// Returns true if the step in this line precedes the failure: the steps up to it don't cause that.
+function precedes(text, line, failure, options) {
   if (!line) return false;
   const head = text.split('\n').slice(0, line).join('\n');
   const { findings } = JSON.parse(call('run', saved(head), '--json', ...options).stdout.split('\n')[0]);
@@ -59,10 +66,10 @@ function labelsOf(source, options = []) {
   return faults.map(({ need, sentence }) => {
     const line = Number(/\(line (\d+)\)/.exec(sentence)?.[1]);
     if (!line) return { need, sentence };
-    const result = resultWithout(text, line, options);
+    const result = resultWithout(text, line, failure, options);
     if (result.findings.some(({ id }) => id === failure.id)) return { need, sentence, own: 'not needed' };
     const isPast = ['passed', 'vacuous'].includes(result.verdict) ||
-      (result.simulated_us > failure.at_us && !isDerailed(text, result, failure, options));
+      (result.simulated_us > failure.at_us && !precedes(text, result.findings[0].line, failure, options));
     return { need, sentence, own: isPast ? 'needed' : 'unknown' };
   });
 }
@@ -73,7 +80,7 @@ function confirm(t, labels) {
     `${count('unknown')} unknown; ${labels.filter(({ own }) => own).length} confirmed`);
   assert.deepEqual(labels.filter(({ need, own }) => own !== need), []);
   assert.ok(count('needed') > 0);
-  assert.ok(count('unknown') <= labels.length / 8, JSON.stringify(labels.filter(({ need }) => need === 'unknown')));
+  assert.ok(count('unknown') <= labels.length / 10, JSON.stringify(labels.filter(({ need }) => need === 'unknown')));
 }
 
 // A fault that chaos draws has no line. A failure's folder has the same run with a line for each,
@@ -89,7 +96,7 @@ function labelsOfChaos(source) {
   return faults.map(({ need, sentence }, i) => ({ need, sentence, own: plain[i]?.own ?? (isLate(sentence) && 'not needed') }));
 }
 
-test('the labels of all planted bugs’ demos hold, and at most an eighth are unknown', (t) => {
+test('the labels of all planted bugs’ demos hold, and at most a tenth are unknown', (t) => {
   const demos = join(root, 'scenarios/library/bug_demos');
   confirm(t, readdirSync(demos).flatMap((name) => {
     const text = readFileSync(join(demos, name), 'utf8');
@@ -124,7 +131,10 @@ test('a step that undoes an inert fault does nothing, and a repair is no fault',
 
 test('a fault is unknown if the run ends before the failure without it', () => {
   assert.deepEqual(needsOf(staleRead('crash n3\nexpect n3 is down\nrestart n3')), ['unknown', 'needed']);
-  assert.deepEqual(needsOf(staleRead('crash n3\nawait n3 is down within 1s\nrestart n3')), ['unknown', 'needed']);
+});
+
+test('a step that only waits for an inert fault doesn’t make it needed', () => {
+  assert.deepEqual(needsOf(staleRead('crash n3\nawait n3 is down within 1s\nrestart n3')), ['not needed', 'needed']);
 });
 
 test('a fault shows a reply that it holds to the end, damages, or delays, and the retry', () => {

@@ -18,15 +18,14 @@ constexpr std::chrono::milliseconds time_for_experiments{800};
 // take another second, such as while a JVM starts.
 struct ExperimentsEnded {};
 
-std::vector<scenarios::RunResult> results_without(const std::vector<sim::Seq>& inert_faults,
-                                                  const scenarios::Scenario& scenario,
-                                                  const scenarios::RunOptions& options) {
-    const auto options_for = [&](std::uint64_t index) {
-        scenarios::RunOptions changed = options;
-        changed.inert_fault = inert_faults[index];
-        return changed;
+std::vector<scenarios::RunResult> results_of(const scenarios::FaultExperiments& experiments,
+                                             const scenarios::Scenario& scenario,
+                                             const scenarios::RunOptions& options) {
+    const auto options_for = [&](std::size_t index) {
+        return experiments.options_of(index, options);
     };
-    // The "seeds" that the pool counts are indices into `inert_faults`.
+    const std::size_t count = experiments.inert_faults.size();
+    // The "seeds" that the pool counts are the indices of the experiments.
     const programs::WorkerTask task = [&](const programs::Assignment& assignment) {
         return to_bytes(simulate(scenario, {options_for(assignment.seed)},
                                  {0, options.seed, assignment.should_stop}));
@@ -39,8 +38,8 @@ std::vector<scenarios::RunResult> results_without(const std::vector<sim::Seq>& i
     };
     std::vector<scenarios::RunResult> results;
     try {
-        programs::Pool pool({{0, 0, inert_faults.size() - 1}}, task,
-                            {.batch = inert_faults.size(), .is_interrupted = end_if_late});
+        programs::Pool pool({{0, 0, count - 1}}, task,
+                            {.batch = count, .is_interrupted = end_if_late});
         while (const std::optional<programs::Outcome> outcome = pool.next()) {
             scenarios::RunResult result = answer_of(*outcome).result;
             if (outcome->death)
@@ -63,8 +62,8 @@ std::vector<scenarios::TestedFault> experiment_with_faults(const sim::Trace& tra
     scenarios::RunOptions seeded = options;
     seeded.seed = trace.seed;
     return scenarios::test_faults(trace, explanation,
-                                  [&](const std::vector<sim::Seq>& inert_faults) {
-                                      return results_without(inert_faults, scenario, seeded);
+                                  [&](const scenarios::FaultExperiments& experiments) {
+                                      return results_of(experiments, scenario, seeded);
                                   });
 }
 
