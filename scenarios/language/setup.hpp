@@ -42,6 +42,7 @@ enum class LatencyShape {
 enum class LivenessScope {
     all,
     core,  // a random quorum of the smallest size; the other members are crashed for good
+    idle,  // like `all`, but the logs must converge before any client writes again
     off,   // there is no liveness phase: the run ends with its last step
     // The next five repair everything, like `all`. Then a minority gets the named fault, and the
     // majority must keep serving.

@@ -33,9 +33,9 @@ VOCABULARY(ReadMethod, "a read mode",  //
 VOCABULARY(LatencyShape, "a latency distribution",  //
            {"uniform", uniform}, {"exponential", exponential})
 
-VOCABULARY(LivenessScope, "the nodes to repair", {"all", all}, {"core", core}, {"off", off},
-           {"cut-off", cut_off}, {"one-way", one_way}, {"partial", partial}, {"flapping", flapping},
-           {"stalled-disk", stalled_disk}, {"each-voter", each_voter})
+VOCABULARY(LivenessScope, "the nodes to repair", {"all", all}, {"core", core}, {"idle", idle},
+           {"off", off}, {"cut-off", cut_off}, {"one-way", one_way}, {"partial", partial},
+           {"flapping", flapping}, {"stalled-disk", stalled_disk}, {"each-voter", each_voter})
 
 // The selectors that are a single word. Pick::node and Pick::name have no word of their own.
 VOCABULARY(Pick, "a selector",                            //

@@ -265,12 +265,16 @@ void RunLoop::check_liveness() {
     const Setup& setup = scenario_.setup;
     if (!begin_liveness_phase(setup)) return;
     const bool is_thorough = !is_ours() || setup.liveness == LivenessScope::each_voter;
-    const auto open_write = check_open_write(cluster_, phase_->deadline());
-    if (is_thorough && !await(*open_write)) return;
+    std::unique_ptr<ServiceCheck> without_writes = check_open_write(cluster_, phase_->deadline());
+    if (is_thorough && !await(*without_writes)) return;
+    if (setup.liveness == LivenessScope::idle && !without_writes->failure) {
+        without_writes = check_idle_recovery(*phase_, cluster_);
+        if (!await(*without_writes)) return;
+    }
     if (const auto stall = await_recovery([] { return false; })) judge_.admit(*stall, result_);
     if (!result_.figures.recovery || cluster_.first_property()) return;
     // Only a recovery shows that nothing but a later write was missing.
-    if (open_write->failure) return judge_.admit(*open_write->failure, result_);
+    if (without_writes->failure) return judge_.admit(*without_writes->failure, result_);
     if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_, judge_.patience())))
         return;
     if (is_thorough && !passes(*check_each_member(setup, cluster_))) return;

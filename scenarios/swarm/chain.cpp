@@ -201,8 +201,7 @@ class ChainSetup {
         fix(Setting::network_reorder, setup_.network.reorder,
             Ratio::percent(draws_["reorder"].any_of({0, 15, 15})));
         const bool has_core = draws_["core"].one_in(4);
-        fix(Setting::liveness, setup_.liveness,
-            has_core ? LivenessScope::core : LivenessScope::all);
+        fix(Setting::liveness, setup_.liveness, has_core ? LivenessScope::core : setup_.liveness);
         // These only make operations slower, or the run more costly.
         swarm_.fixed.insert({Setting::network_loss, Setting::raft_chunk, Setting::raft_audit,
                              Setting::raft_own_election, Setting::log});

@@ -138,6 +138,9 @@ void play_game(Script& script);
 // Writes steps for a fresh cluster that test one subject, such as a repeated read or a full window.
 void play_short_game(Script& script);
 
+// Adds a server that is away, and purges the whole log before it arrives. REQUIRES: a spare.
+void purge_log_for_newcomer(Script& script);
+
 // Lets one fault hit an ordinary task, from the start of a run. REQUIRES: at least two voters.
 void play_single_fault(Script& script);
 

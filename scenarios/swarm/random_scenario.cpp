@@ -181,6 +181,26 @@ Script game_with_single_fault(const Draws& draws, Swarm swarm, std::uint64_t see
     return script;
 }
 
+bool can_purge_for_newcomer(const Swarm& swarm) {
+    const Setup& base = swarm.base.setup;
+    const bool has_spare =
+        swarm.fixed.contains(Setting::spares) ? base.spares > 0 : base.machines() + 7 <= max_nodes;
+    return has_spare && supports(swarm, Feature::membership) &&
+           supports(swarm, Feature::snapshots) && supports(swarm, Feature::visible_log) &&
+           !swarm.fixed.contains(Setting::raft_snapshot_every);
+}
+
+// The next write would refill the log, so the cluster must recover without one.
+Script game_with_purged_log(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (claim(swarm, Setting::spares)) base.spares = 1;
+    if (claim(swarm, Setting::raft_keep)) base.raft.keep = 0;
+    if (claim(swarm, Setting::liveness)) base.liveness = LivenessScope::idle;
+    Script script = script_with_all_features(draws, swarm, seed);
+    purge_log_for_newcomer(script);
+    return script;
+}
+
 // More servers would only cost time. Large values in tiny chunks would, too.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
@@ -302,6 +322,18 @@ Swarm around_own_election(Swarm swarm) {
     return swarm;
 }
 
+// In a third of the scenarios, the cluster must recover without a write, unless a later draw
+// chooses another kind of recovery. In the others, the last writes race with the repair of the
+// logs.
+Swarm with_idle_recovery(Swarm swarm, std::uint64_t seed) {
+    LivenessScope& liveness = swarm.base.setup.liveness;
+    const bool is_free = liveness == LivenessScope::all && !swarm.fixed.contains(Setting::liveness);
+    if (is_free && supports(swarm, Feature::visible_log) &&
+        Draws(Key(seed).with("swarm"))["idle"].one_in(3))
+        liveness = LivenessScope::idle;
+    return swarm;
+}
+
 Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     const Draws draws(Key(seed).with("swarm"));
     if (!allows_games(swarm)) return chaos(draws, swarm, seed);
@@ -318,6 +350,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
         return std::move(*game);
     // All other games choose their leaders.
     if (!can_meet(step_row("elect"), swarm.missing)) return chaos(draws, swarm, seed);
+    if (can_purge_for_newcomer(swarm) && draws["purges for newcomer"].one_in(24))
+        return game_of(game_with_purged_log(draws["purged log"], swarm, seed));
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
     const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;
@@ -361,7 +395,7 @@ Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Featur
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
-    Swarm fitted = around_own_election(swarm);
+    Swarm fitted = with_idle_recovery(around_own_election(swarm), seed);
     Result<Scenario> scenario = draw(seed, fitted);
     if (!scenario) {  // the base names a machine that the random cluster lacks
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});

@@ -135,7 +135,7 @@ class SetupDraw {
             set(Setting::raft_pre_vote, setup_.raft.pre_vote, true);
             set(Setting::raft_check_quorum, setup_.raft.check_quorum, true);
         }
-        if (setup_.liveness != all || !draws.one_in(3)) return;
+        if ((setup_.liveness != all && setup_.liveness != idle) || !draws.one_in(3)) return;
         const bool is_at_its_best = (setup_.raft.pre_vote || lacks(Feature::pre_vote)) &&
                                     (setup_.raft.check_quorum || lacks(Feature::check_quorum));
         set(Setting::liveness, setup_.liveness,

@@ -39,7 +39,7 @@ std::int64_t operations_of(const Load& load, const Setup& setup) {
 // limit.
 Duration time_of_service_check(const Setup& setup, const Swarm& swarm) {
     using enum LivenessScope;
-    if (setup.liveness == all || setup.liveness == core || setup.liveness == off) return {};
+    if (setup.liveness <= off) return {};
     const bool is_long = setup.liveness == stalled_disk || setup.liveness == each_voter;
     return setup.raft.election.max * (is_long && is_for_guest(swarm) ? 40 : 4);
 }

@@ -224,6 +224,24 @@ void play_short_game(Script& script) {
     (game.*games[draws.index_below(games.size())])();
 }
 
+// The leader then has no entry with which it could probe the new member, and must send a snapshot.
+void purge_log_for_newcomer(Script& script) {
+    const Draws draws = script.draw();
+    const NodeId newcomer = node(script.setup().machines());
+    const NodeSet others = script.servers() - NodeSet::of(newcomer);
+    script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
+    write_to(others, draws["writes"].between(1, 3), script);
+    const bool is_learner = script.may_use(Feature::learners) && !draws["voter"].one_in(3);
+    script.add("add {}{} for {}", name_of(newcomer), is_learner ? " as learner" : "",
+               to_text(two_digits(script.round())));
+    script.wait(script.round() * 2);
+    if (draws["later write"].one_in(4)) write_to(others, 1, script);
+    const NodeSet purging = draws["all"].one_in(2) ? others : NodeSet::of(script.position.leader);
+    for (const NodeId id : purging) script.add("snapshot {}", name_of(id));
+    script.wait(script.round() * 2);
+    if (draws["new leader"].one_in(4)) script.reboot(NodeSet::of(script.position.leader));
+}
+
 // Ends the script with a write whose appends or replies are lost, so the leader must resend them by
 // itself. It first repairs the cluster and lets it come to rest. It also drops the client's retry,
 // because that would be a later write, and repair the loss.

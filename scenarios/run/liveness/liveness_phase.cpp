@@ -299,6 +299,53 @@ bool LivenessPhase::is_over() const {
            missing_members().is_empty();
 }
 
+// Returns the leader's members that must recover, and lack its last entry. They needn't commit it,
+// because a leader without a no-op can't (§3.6.2). Such a leader also sends nothing that would
+// replace a follower's further entries from an earlier term, so those may stay.
+NodeSet LivenessPhase::lagging_behind(NodeId leader) const {
+    const raft::EntryId last = end_of_log(cluster_.view(leader));
+    const NodeSet excused = stopped_ | cluster_.departed() | cluster_.world().damaged_machines();
+    NodeSet lagging;
+    for (const NodeId id : (cluster_.membership().used_by(leader).members() & required_) - excused)
+        if (!cluster_.view(id).is_up || cluster_.view(id).term_at(last.index) != last.term)
+            lagging.insert(id);
+    return lagging;
+}
+
+bool LivenessPhase::is_replicated() {
+    limit_.watch_progress();
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    return leader && lagging_behind(*leader).is_empty();
+}
+
+std::optional<Finding> LivenessPhase::idle_failure() const {
+    const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
+    // The rest of the phase judges a member that doesn't start.
+    const NodeSet lagging = leader ? lagging_behind(*leader) & cluster_.up() : NodeSet{};
+    if (leader && lagging.is_empty()) return std::nullopt;
+    const std::string problem =
+        leader ? fmt::format("the leader {} had not replicated its entry {} to {}",
+                             name_of(*leader), cluster_.view(*leader).last.value, list_of(lagging))
+               : "the cluster had not elected a leader";
+    Finding finding = make_finding(
+        Verdict::liveness, "recovery.idle_stall",
+        fmt::format("{}, but by {} {}. The cluster recovered only after a client wrote: {}",
+                    healing_words(began_, cluster_), to_text(deadline()), problem,
+                    describe(cluster_)));
+    for (const NodeId id : lagging) finding.servers.push_back(id);
+    finding.facts = facts_of_stall(cluster_) | facts_of_elections();
+    return found_now(std::move(finding), cluster_.world());
+}
+
+raft::Facts LivenessPhase::facts_of_elections() const {
+    constexpr std::uint64_t many_elections = 10;
+    const bool has_many_terms =
+        cluster_.elections() >= elections_before_ + many_elections ||
+        (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + many_elections);
+    return {{raft::FindingFact::round_outlasts_timeout, is_slow_},
+            {raft::FindingFact::many_elections, has_many_terms}};
+}
+
 // Returns what the cluster has not achieved: the suffix of the finding's ID, and a clause.
 std::pair<const char*, std::string> LivenessPhase::what_is_missing() const {
     // The first match is reported, so causes come before their effects: missing members, no leader,
@@ -349,16 +396,10 @@ Finding LivenessPhase::failure() const {
     // can only excuse what comes later, such as convergence.
     const bool needs_members =
         clients_.are_done() && !cluster_.safety().findings().has({raft::Evidence::members});
-    constexpr std::uint64_t many_elections = 10;
-    const bool has_many_terms =
-        cluster_.elections() >= elections_before_ + many_elections ||
-        (cluster_.leader_count() == 0 && highest_term(cluster_) >= term_before_ + many_elections);
     // A member that refuses to start is no stall, so none of these facts may excuse it.
     if (missing_members().is_empty())
-        finding.facts = facts_of_stall(cluster_) |
-                        raft::Facts{{raft::FindingFact::members_unknown, needs_members},
-                                    {raft::FindingFact::round_outlasts_timeout, is_slow_},
-                                    {raft::FindingFact::many_elections, has_many_terms}};
+        finding.facts = facts_of_stall(cluster_) | facts_of_elections() |
+                        raft::Facts{{raft::FindingFact::members_unknown, needs_members}};
     return found_now(std::move(finding), cluster_.world());
 }
 

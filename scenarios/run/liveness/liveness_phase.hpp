@@ -38,6 +38,12 @@ class LivenessPhase {
     // Starts the clients and restarts the time limit. With Clients::wait, call it before tend().
     void start_clients();
 
+    // These two are for `liveness idle`, before start_clients().
+    // Returns true once there is a leader, and its members have its whole log.
+    bool is_replicated();
+    // Returns a finding that says who lacks what. Call it at the deadline.
+    std::optional<Finding> idle_failure() const;
+
     // Does what the cluster's operator and its clients would do now. Call it after each event.
     void tend();
     // Shuts down removed servers if they could disrupt the cluster, and restarts those that are
@@ -59,6 +65,8 @@ class LivenessPhase {
     std::pair<const char*, std::string> what_is_missing() const;
     void allow(const char* variant, std::string what, std::string reason);
     NodeSet missing_members() const;
+    NodeSet lagging_behind(NodeId leader) const;
+    raft::Facts facts_of_elections() const;
     NodeSet choose_core();
     void widen_core();
     void prepare(const Setup& setup);

@@ -70,6 +70,12 @@ void RecoveryLimit::extend(const char* variant, std::size_t count, const std::st
     add(variant, usual_ * static_cast<std::int64_t>(count), reason);
 }
 
+void RecoveryLimit::restart() {
+    began_ = cluster_.world().now();
+    records_ = {};
+    last_progress_ = Time::never();
+}
+
 void RecoveryLimit::add(const char* variant, Duration time, const std::string& reason) {
     if (time == Duration{}) return;
     added_ = added_ + time;

@@ -63,8 +63,8 @@ class RecoveryLimit {
     void extend(const char* variant, std::size_t count, const std::string& reason);
     // Adds the usual limit once more, because the clients have asked for too much.
     void allow_for_overload() { for_overload_ = for_overload_ + usual_; }
-    // Restarts the limit at the current time, with the same length.
-    void restart() { began_ = cluster_.world().now(); }
+    // Restarts the limit at the current time, with the same length, and forgets a standstill.
+    void restart();
     // Call this after each event. Without it, no standstill shortens the limit.
     void watch_progress();
     // Returns true if the cluster has stood still for half of the usual limit.

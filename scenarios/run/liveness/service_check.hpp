@@ -69,6 +69,12 @@ std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cl
 // failure.
 std::unique_ptr<ServiceCheck> check_open_write(kv::Cluster& cluster, Time deadline);
 
+class LivenessPhase;
+
+// Returns a check that the logs converge by the deadline of `phase`, whose clients haven't started.
+// It also runs before the next write. `phase` must outlive it.
+std::unique_ptr<ServiceCheck> check_idle_recovery(LivenessPhase& phase, kv::Cluster& cluster);
+
 // Starts the check that `setup.liveness` asks for. Returns null if there is none.
 inline std::unique_ptr<ServiceCheck> service_check(const Setup& setup, kv::Cluster& cluster,
                                                    Patience patience) {

@@ -1,4 +1,4 @@
-// Checks that writes survive a recovery, and that an open write commits.
+// Checks that writes survive a recovery, and that the recovery doesn't depend on a later write.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -117,7 +117,7 @@ std::unique_ptr<ServiceCheck> read_back_keys(const Setup& setup, kv::Cluster& cl
     return std::make_unique<ReadBack>(setup, cluster, patience);
 }
 
-// Checks that a write which the leader took in its own term commits without a later one.
+// Checks that the last write commits, and that the logs converge, without a later write.
 
 namespace {
 
@@ -162,7 +162,31 @@ class OpenWrite final : public ServiceCheck {
     Time deadline_;
 };
 
+// n1 adds n4 while that is cut off, and then purges its whole log. n4 needs a snapshot, but n1
+// looks at what its followers lack only when it has an entry to send.
+class IdleRecovery final : public ServiceCheck {
+  public:
+    IdleRecovery(LivenessPhase& phase, kv::Cluster& cluster) : phase_(phase), cluster_(cluster) {}
+
+    bool advance() override {
+        if (phase_.is_replicated()) return true;
+        if (cluster_.world().now() < phase_.deadline()) return false;
+        failure = phase_.idle_failure();
+        return true;
+    }
+
+    Time wakes_at() const override { return phase_.deadline(); }
+
+  private:
+    LivenessPhase& phase_;
+    kv::Cluster& cluster_;
+};
+
 }  // namespace
+
+std::unique_ptr<ServiceCheck> check_idle_recovery(LivenessPhase& phase, kv::Cluster& cluster) {
+    return std::make_unique<IdleRecovery>(phase, cluster);
+}
 
 std::unique_ptr<ServiceCheck> check_open_write(kv::Cluster& cluster, Time deadline) {
     return std::make_unique<OpenWrite>(cluster, deadline);

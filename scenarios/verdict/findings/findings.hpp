@@ -65,11 +65,11 @@ void mark_as_after_recovery(Finding& finding);
 Finding found_now(Finding finding, sim::World& world);
 
 // The IDs of the liveness phase's findings.
-inline constexpr std::array<std::string_view, 7> recovery_ids{
-    "recovery.refused_files", "recovery.no_leader_in_change",
-    "recovery.no_leader",     "recovery.no_service",
-    "recovery.no_reads",      "recovery.open_request",
-    "recovery.no_convergence"};
+inline constexpr std::array<std::string_view, 8> recovery_ids{
+    "recovery.refused_files",  "recovery.no_leader_in_change",
+    "recovery.no_leader",      "recovery.no_service",
+    "recovery.no_reads",       "recovery.open_request",
+    "recovery.no_convergence", "recovery.idle_stall"};
 
 // Returns the word for the JSON field "subcase".
 std::string_view name_of(Subcase subcase);

@@ -57,6 +57,24 @@ TEST(Lenient, TakesNoLateAnswerForThatOfTheNextOperation) {
               Ids{"exempt step.skipped"});
 }
 
+TEST(IdleRecovery, ShowsAStallThatTheFinalWriteWouldEnd) {
+    const std::string steps =
+        "nodes 3\nspares 1\nraft keep 0\nelect n1\nc1 put x 1 -> ok\nisolate n4\n"
+        "add n4 as learner for 100ms\nwait 200ms\nsnapshot n1\nwait 1s\nheal\n";
+    const std::string bug = "mutation empty_log_sends_nothing\n";
+    EXPECT_EQ(outcomes_of(bug + steps), Ids{});
+    EXPECT_EQ(outcomes_of("liveness idle\n" + steps), Ids{});
+    EXPECT_EQ(outcomes_of("liveness idle\n" + bug + steps), Ids{"recovery.idle_stall"});
+}
+
+TEST(IdleRecovery, LeavesAStallThatWritesDontEndItsID) {
+    const std::string steps =
+        "nodes 3\nmutation pre_candidate_never_stands\nelect n1\nwait 1s\nisolate n2 for 500ms\n"
+        "wait 700ms\nisolate n3 for 500ms\nwait 700ms\nwipe n1\n";
+    EXPECT_EQ(outcomes_of("liveness idle\n" + steps), outcomes_of(steps));
+    EXPECT_TRUE(outcomes_of(steps).contains("recovery.no_leader"));
+}
+
 TEST(Service, GoesOnUnderEachLastingFault) {
     for (const char* fault :
          {"cut-off", "one-way", "partial", "flapping", "stalled-disk", "each-voter"})

@@ -72,6 +72,19 @@ TEST(ShortGames, LetOldRepliesReachADeposedLeaderWithANewRead) {
     EXPECT_GE(stale_reads, 3);
 }
 
+TEST(PurgedLog, ShowsALeaderThatSendsNoSnapshotWithoutAWrite) {
+    Swarm swarm = swarm_for_guests();
+    swarm.base.setup.mutation = "empty_log_sends_nothing";
+    int found = 0;
+    for (std::uint64_t seed = 1; seed <= 1'000; ++seed) {
+        const Scenario scenario = random_scenario(seed, swarm);
+        if (scenario.setup.liveness != LivenessScope::idle || scenario.setup.spares != 1) continue;
+        for (const Finding& finding : run_here(scenario, {}).findings)
+            if (finding.id == "recovery.idle_stall") ++found;
+    }
+    EXPECT_GE(found, 5);
+}
+
 TEST(LostLastWrite, IsInTheLogOfTheLeaderButNotCommitted) {
     Scenario head;
     for (head.setup.seed = 1; head.setup.seed <= 20; ++head.setup.seed) {
