@@ -78,12 +78,19 @@ Cluster::~Cluster() {
     is_ending_ = true;
 }
 
-// Remembers the version of a starting server, and adds it to its `boot`, which is the last event.
-void Cluster::note_version(const raft::Settings& start) {
-    with_old_version_.erase(start.self);
-    if (start.runs_old_version) with_old_version_.insert(start.self);
+// Remembers the version of a starting server and whether it has pre-vote, and adds both to its
+// `boot`, which is the last event.
+void Cluster::note_start(const raft::Settings& start) {
     sim::DetailList details;
-    details.add(start.runs_old_version ? TraceDetail::old_version : TraceDetail::new_version, true);
+    if (start.mixes_versions) {
+        with_old_version_.erase(start.self);
+        if (start.runs_old_version) with_old_version_.insert(start.self);
+        details.add(start.runs_old_version ? TraceDetail::old_version : TraceDetail::new_version,
+                    true);
+    }
+    const raft::Switch pre_vote = settings_.obeys_pre_vote ? start.pre_vote : raft::Switch::off;
+    safety_.declare_pre_vote(start.self, pre_vote);
+    if (pre_vote == raft::Switch::on) details.add(TraceDetail::pre_vote, true);
     world_.recorder().annotate(details.view());
 }
 
@@ -100,7 +107,7 @@ void Cluster::add_server(NodeId id) {
                                 .connections = connections_.get(),
                                 .application = settings_.application};
     const auto program = [this, id, &raft, store](sim::Machine& machine) {
-        if (raft.mixes_versions) note_version(raft);
+        note_start(raft);
         // No rule blames the server for what it has forgotten, but the properties still apply.
         if (forgetful_starts_ < world_.forgetful_starts().size()) {
             ++forgetful_starts_;

@@ -48,7 +48,8 @@ struct ClusterSettings {
     ClientSettings client;             // `seed` and `servers` are filled in
     sim::WorldSettings world;          // `seed`, `message_kinds`, and `rot_targets` are filled in
     ConsensusFactory consensus = our_raft;
-    bool can_replace = true;  // the consensus obeys raft::Settings::joins_after
+    bool can_replace = true;     // the consensus obeys raft::Settings::joins_after
+    bool obeys_pre_vote = true;  // it is known to use pre-vote if raft::Settings::pre_vote is on
     // The files that servers find when they start for the first time. Only our own Raft reads them.
     std::map<NodeId, raft::SavedFiles> disks;
     std::set<std::string> known;                    // signatures of violations to ignore
@@ -239,7 +240,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool ends_brief_leadership(const raft::Observation& said) const;
     void members_changed();
     void report_replaced(NodeId node);
-    void note_version(const raft::Settings& start);
+    void note_start(const raft::Settings& start);
     void add_server(NodeId id);
     void add_client(NodeId id);
     void report_new_violations();

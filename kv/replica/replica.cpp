@@ -257,7 +257,8 @@ void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
     if (sent != 0)
         listener_.on_sent(
             {machine_.id(), message.to, message.kind, message.term, message.precedes_save,
-             message.index, label.answer == ReplyAnswer::accepted},
+             message.index, label.answer == ReplyAnswer::accepted,
+             label.answer == ReplyAnswer::rejected},
             sent);
 }
 

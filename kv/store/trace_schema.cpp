@@ -112,6 +112,7 @@ void add_details(std::vector<sim::Schema::DetailRow>& details) {
     add(read_arrived, "read_arrived");
     add(old_version, "old_version", Type::flag);
     add(new_version, "new_version", Type::flag);
+    add(pre_vote, "pre_vote", Type::flag);
     add(outcome, "outcome", Type::word, "outcome");
     add(reason, "reason", Type::word, "refusal");
     add(prev_index, "prev_index");

@@ -117,6 +117,8 @@ enum class TraceDetail : std::uint8_t {
     // of a server's `boot`, in a run with two versions of the Raft
     old_version,
     new_version,
+    // of a server's `boot`, if it is known to run with pre-vote
+    pre_vote,
     // of a message, on its `send`
     outcome = 64,  // of a reply: a MessageOutcome
     reason,        // a raft::Refusal

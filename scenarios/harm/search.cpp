@@ -320,7 +320,9 @@ std::optional<Scenario> with_harm_to_client(const Scenario& shrunk, HarmExecutor
 
 bool may_lead_to_harm(std::string_view id) {
     const std::optional<raft::Check> check = raft::check_named(raft::check_in(id));
-    return check && raft::check_row(*check).gravity == raft::Gravity::hazard;
+    // The harm of a raised term is a needless election, and the finding already names its victim.
+    return check && raft::check_row(*check).gravity == raft::Gravity::hazard &&
+           *check != raft::Check::pre_vote_first;
 }
 
 std::string known_entry_for(const Finding& finding) {

@@ -47,6 +47,7 @@ kv::ClusterSettings RunLoop::settings() {
     settings.can_replace = is_ours();
     if (options_.guest != nullptr) {
         settings.quorums = options_.guest->quorums();
+        settings.obeys_pre_vote = scenario_.setup.raft.pre_vote;  // as fitted to the guest
         settings.world.checked_files = options_.guest->rotting_files(scenario_.setup);
         settings.raft.mixes_versions = options_.guest->is_mixed();
         settings.raft.runs_old_version = settings.raft.mixes_versions;

@@ -66,6 +66,7 @@ std::span<const Exception> exceptions() {
         {"commit_needs_own_disk", {blocking_saves}, "a leader whose save blocks is replaced"},
         {"commit_needs_own_disk", {}, "Raft promises no service with a stalled disk", Seen::advice},
         {"pre_candidate_never_stands", {never_pre_vote}, "it has no pre-candidates"},
+        {"pre_vote_raises_term", {never_pre_vote}, "it has no pre-votes"},
         {"prevote_reply_as_vote", {never_pre_vote}, "it has no pre-votes"},
         {"prevote_resets_vote", {never_pre_vote}, "it has no pre-votes"},
         {"ack_of_earlier_life", {leaves}, "no ID is used twice"},

@@ -111,14 +111,26 @@ class OfflineJudge {
         }
         if (event.kind == sim::Kind::send && is_node(event.node) && is_node(event.peer)) {
             const auto kind = static_cast<raft::MessageKind>(event.label);
-            const bool grants = trace_.details_of(event.seq).find(TraceDetail::outcome) ==
-                                static_cast<std::uint64_t>(MessageOutcome::granted);
-            return safety_.sent(
-                {event.node, event.peer, kind, raft::Term{event.term}, false, {event.a}, grants},
-                event.time, event.seq);
+            const auto outcome = trace_.details_of(event.seq).find(TraceDetail::outcome);
+            const bool grants = outcome == static_cast<std::uint64_t>(MessageOutcome::granted);
+            const bool refuses = outcome.has_value() && !grants;
+            return safety_.sent({event.node,
+                                 event.peer,
+                                 kind,
+                                 raft::Term{event.term},
+                                 false,
+                                 {event.a},
+                                 grants,
+                                 refuses},
+                                event.time, event.seq);
         }
         if (event.kind == sim::Kind::deliver && is_node(event.node) && is_node(event.peer))
             return safety_.received({event.peer, event.node, event.msg}, event.seq);
+        if (event.kind == sim::Kind::boot && is_node(event.node)) {
+            const bool is_on = trace_.details_of(event.seq).find(TraceDetail::pre_vote).has_value();
+            return safety_.declare_pre_vote(event.node,
+                                            is_on ? raft::Switch::on : raft::Switch::off);
+        }
         if (event.kind == sim::Kind::crash && up_.contains(event.node)) {
             up_.erase(event.node);
             return safety_.crashed(event.node);

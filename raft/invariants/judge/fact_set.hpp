@@ -17,7 +17,7 @@ class Facts {
         bool holds = true;
     };
     constexpr Facts() = default;
-    constexpr Facts(FindingFact fact) : bits_(std::uint64_t{1} << static_cast<unsigned>(fact)) {}
+    constexpr Facts(FindingFact fact) : bits_(__uint128_t{1} << static_cast<unsigned>(fact)) {}
     // Makes the set of the facts that are true, as in
     // {{FindingFact::term_is_over, s.led_in != s.term}, ...}.
     constexpr Facts(std::initializer_list<Seen> candidates) {
@@ -29,7 +29,7 @@ class Facts {
     constexpr bool has(Facts wanted) const { return (bits_ & wanted.bits_) == wanted.bits_; }
 
   private:
-    std::uint64_t bits_ = 0;
+    __uint128_t bits_ = 0;
 };
 
 constexpr Facts operator|(Facts a, Facts b) {

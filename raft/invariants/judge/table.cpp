@@ -92,6 +92,16 @@ constexpr JudgeRow all[] = {
     {"entries_from_winner", had_the_votes, lawful, "because a majority had voted for it",
      "EntriesFromWinner.ALeaderMayComeAndGoBetweenTwoStatuses"},
 
+    // n1 and n2 split the vote in term 4, and n1 goes on to term 5 without asking again, as libraft
+    // does. The cluster has to hold another election anyway.
+    {"pre_vote_first", deposes_nobody, advice, "here, because no leader had a majority",
+     "PreVoteFirst.WithoutALeaderToDeposeItIsOnlyAdvice"},
+
+    // n1 leads term 3, restarts, and campaigns for term 4 at once, to shorten the outage. openraft
+    // documents that. If n1 loses, its next attempt needs a pre-vote like any other.
+    {"pre_vote_first", led_that_term, advice, "if only a former leader does it, and only once",
+     "PreVoteFirst.AFormerLeaderMayLeaveItsOwnTermOnce"},
+
     // -- Acknowledgements -------------------------------------------------------------------------
 
     // n3 has entry 3 of term 1, and confirms it to the leader of term 2 before it has saved term 2.

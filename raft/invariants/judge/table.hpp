@@ -21,6 +21,8 @@ enum class FindingFact : std::uint8_t {
     vote_is_for_winner,  // the new vote is for the server that has already won the term
     term_was_unsaved,    // the server's term went back, but not below the term on its disk
     whole_log_is_saved,  // the candidate's log was on disk when it asked for votes
+    deposes_nobody,      // no other server leads with a majority that is still in its term
+    led_that_term,       // the server was elected in the term that it leaves
     // Acknowledgements
     confirms_old_entries,      // the acknowledged entries are on disk, and from earlier terms
     saved_with_later_term,     // one write saved both the entries and the later term
@@ -86,7 +88,7 @@ enum class FindingFact : std::uint8_t {
     after_damage,           // a fault has damaged the server's own files
     undetectable,           // after such a fault, the store's contents look like earlier ones
 };
-static_assert(static_cast<int>(FindingFact::undetectable) < 64, "Facts has a bit for each");
+static_assert(static_cast<int>(FindingFact::undetectable) < 128, "Facts has a bit for each");
 
 // The table's decision about a finding.
 enum class Ruling : std::uint8_t {

@@ -321,6 +321,17 @@ class Checkers {
     // Returns the configuration whose voters the server has to count.
     const Configuration& counted_by(const ObservedServer& s) const;
     bool is_majority_for(const ObservedServer& s, NodeSet nodes) const;
+    // Returns true if `test` accepts a configuration that the server has used since that event, or
+    // may be using without having said so.
+    template <class Test>
+    bool has_used(const ObservedServer& s, std::uint64_t since, Test test) const {
+        if (test(s.configuration) || test(configuration_of(s))) return true;
+        const std::vector<FormerConfiguration>& former = s.former_configurations;
+        for (auto used = former.rbegin(); used != former.rend() && used->used_until >= since;
+             ++used)
+            if (test(used->configuration)) return true;
+        return false;
+    }
     const Configuration& saved_by(const ObservedServer& s) const {
         return configuration_at(s.disk.log(), s.disk.last()).configuration;
     }
@@ -336,6 +347,12 @@ class Checkers {
 
     // -- elections.cpp: entries_from_winner
     void entries_from_winner(ObservedServer& s, const SentMessage& message);
+
+    // -- pre_votes.cpp
+    void sent_with_pre_vote(ObservedServer& s, const SentMessage& message);
+    void enters_term(ObservedServer& s, Term term);
+    void pre_vote_first(const ObservedServer& s, Term term);
+    NodeId leader_with_majority(const ObservedServer& other_than) const;
 
     // -- reads.cpp: read_is_confirmed
     NodeSet leaders_behind(const ServedRead& read) const;
@@ -366,6 +383,7 @@ class Checkers {
     IndexTable<KnownState> states_;
     std::vector<Election> elections_;       // by term
     std::vector<UnprovenLeader> unproven_;  // nearly always none
+    Term highest_term_;                     // of any server so far
     Quorums quorums_;
     Index last_acknowledged_;                     // the last committed entry that was acknowledged
     Index last_written_;                          // the same without reads

@@ -47,6 +47,8 @@ bool is_in_term_or_earlier(Term term, const Violation& violation, const Observed
 void KnownHazards::note(const Violation& violation, const std::string& word,
                         const ObservedCluster& cluster) {
     if (violation.gravity != Gravity::hazard || violation.involved.empty()) return;
+    // A needless election is safe, so it explains no other finding.
+    if (check_of(violation) == Check::pre_vote_first) return;
     const ObservedServer& server = cluster.servers[violation.involved.front().value];
     const Hazard fresh{word, check_of(violation), stake_of(violation), server.self, server.term};
     const auto existing =

@@ -94,6 +94,7 @@ enum class Check : std::uint8_t {
     entries_from_winner,
     read_is_confirmed,
     snapshot_members,
+    pre_vote_first,
 };
 
 // A set of harms: properties that break, and a cluster that stops.
@@ -299,6 +300,11 @@ inline constexpr std::array rows = {
              "a snapshot has the last configuration at or below its index",
              EvidenceSet{log, members, members_of_snapshots}, EvidenceSet{}, hazard,
              Harms{election_safety, leader_completeness}, early_warning},
+    CheckRow{"pre_vote_first", "A server raises its term without winning a pre-vote", rule, "§9.6",
+             "a server with pre-vote begins a new term only after a quorum has granted its "
+             "pre-vote, or for a leadership transfer",
+             EvidenceSet{roles, votes_sent, members}, EvidenceSet{}, hazard, Harms::liveness(),
+             early_warning},
 };
 
 }  // namespace check_table

@@ -76,6 +76,22 @@ class Receipts {
     std::vector<Latest> latest_;
 };
 
+// The messages that entitle a server with pre-vote to begin a new term.
+struct ElectionPermits {
+    struct Message {
+        std::uint64_t sent = 0;  // the event
+        bool may_grant = false;
+        bool may_transfer = false;
+    };
+    std::vector<Message> messages;  // those that were sent to the server, the oldest first
+
+    NodeSet pre_votes;  // the servers whose grant it has received since it last changed its term
+    std::uint64_t since = 0;    // the event of that change
+    bool is_successor = false;  // it has received a TimeoutNow, and not begun a term since
+
+    void receive(NodeId sender, std::uint64_t sent);
+};
+
 // A configuration that a server has used, and the event at which it switched to another.
 struct FormerConfiguration {
     Configuration configuration;
@@ -153,6 +169,9 @@ struct ObservedServer {
     // The latest term whose leader has handed over to it, and had it as a learner then.
     std::optional<Term> chosen_as_learner_in{};
     Index loaded{};  // the last index in the snapshot that it has loaded last
+
+    bool has_pre_vote = false;  // its latest start had that setting
+    ElectionPermits permits{};
 
     bool has_given_vote_in(Term t) const {
         return vote_sent.term == t && vote_sent.candidate != nobody;

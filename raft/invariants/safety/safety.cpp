@@ -57,7 +57,14 @@ void SafetyChecker::read_served(const ServedRead& read, Time now, std::uint64_t 
 void SafetyChecker::received(const ReceivedMessage& message, std::uint64_t event) {
     CHECK(is_node(message.from) && is_node(message.to), "{} or {} is not a server",
           name_of(message.from), name_of(message.to));
-    checkers_->server(message.to).receipts.note(message.from, {event, message.sent});
+    ObservedServer& receiver = checkers_->server(message.to);
+    receiver.receipts.note(message.from, {event, message.sent});
+    receiver.permits.receive(message.from, message.sent);
+}
+
+void SafetyChecker::declare_pre_vote(NodeId server, Switch pre_vote) {
+    CHECK(is_node(server), "{} is not a server", name_of(server));
+    checkers_->server(server).has_pre_vote = pre_vote == Switch::on;
 }
 
 void SafetyChecker::observed(const SequenceItem& item, Time now, std::uint64_t event) {

@@ -64,6 +64,7 @@ struct SentMessage {
     bool precedes_save = false;  // see Outgoing
     Index index{};               // of the last entry that it carries
     bool grants = false;         // a vote or a pre-vote
+    bool refuses = false;        // neither is set if the adapter doesn't tell
 };
 
 // A message that has reached a server from another one.
@@ -124,6 +125,7 @@ enum class Symptom : std::uint8_t {
 //     elections.cpp           election_safety, quorum_recount (of votes), vote_once_per_term,
 //                             counts_votes_sent, monotonic_term, keeps_saved_vote,
 //                             entries_from_winner
+//     pre_votes.cpp           pre_vote_first
 //     logs.cpp                leader_append_only, log_matching, contiguous_log,
 //                             removes_only_conflicts, keeps_committed
 //     commits.cpp             leader_completeness, quorum_recount (of acknowledgements),
@@ -158,6 +160,8 @@ class SafetyChecker {
     // This excuses nothing that is unsafe. Without it, an election needs a majority.
     void declare(QuorumSizes sizes);
     void declare_traits(const Traits& traits);
+    // Tells the checker whether a server that is about to start has pre-vote. By default, none has.
+    void declare_pre_vote(NodeId server, Switch pre_vote);
 
     // Checks one observation. A violation will refer to it by `now` and `event`, which is your
     // number for it, such as its place in a trace. REQUIRES: is_node(observation.node).

@@ -27,7 +27,7 @@ inline constexpr std::array table = {
            "messages with a higher term changed neither the receiver's term nor its role"},
     Budget{"untold_terms", 0, "messages from a deposed leader got no reply with the higher term"},
     // PreVote and CheckQuorum
-    Budget{"ignored_pre_vote", 0, "elections ignored the 'pre-vote' setting"},
+    Budget{"ignored_pre_vote", 0, "pre-votes were held although the setting is off"},
     Budget{"lax_pre_votes", 0,
            "pre-votes were granted despite a live leader, an outdated log, or a stale term"},
     Budget{"binding_pre_votes", 0, "pre-vote requests increased the receiver's term"},

@@ -51,8 +51,7 @@ void on_campaign_begun(Model& model, TrackedServer& server) {
     ++candidacy.attempts;
 }
 
-// Handles a server's vote for itself, which begins a real election. With PreVote, a majority must
-// have granted its pre-vote before, unless a TimeoutNow told it to start.
+// Handles a server's vote for itself, which begins a real election.
 void on_own_vote(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     Candidacy& candidacy = server.candidacy;
@@ -60,17 +59,10 @@ void on_own_vote(Model& model, const TrackedEvent& event) {
     if (cause != nullptr && cause->kind == MessageKind::timeout_now &&
         cause->term == server.term_before)
         candidacy.transfer_term = server.term;
-    // In one step, n1 may apply the change that makes it the only voter, and win its pre-vote.
-    if (model.raft.pre_vote && model.has(Feature::majorities) && !may_follow_timeout_now(server) &&
-        server.members_index >= server.last_change) {
-        const bool may_have_won_pre_vote =
-            server.members.is_met_by(candidacy.possible_supporters | NodeSet::of(server.id));
-        model.count_case("ignored_pre_vote", server, {.is_neglected = !may_have_won_pre_vote});
-    }
     // After a pre-vote, this attempt was already judged when the pre-vote began.
     if (!candidacy.is_pre_vote) on_campaign_begun(model, server);
     candidacy.is_pre_vote = false;
-    candidacy.possible_supporters = candidacy.supporters = NodeSet::of(server.id);
+    candidacy.supporters = NodeSet::of(server.id);
 }
 
 // Notes a vote or a pre-vote that certainly belongs to the candidate's present attempt. Once a
@@ -98,9 +90,9 @@ void on_vote_granted(Model& model, const TrackedEvent& event) {
         model.expect_state_change("ignored_votes", server);
 }
 
-// Notes a received message that may justify an election: a TimeoutNow, a granted pre-vote, or a
-// message of an unknown kind, which could be either. Expects a follower to start an election at
-// once if it is the only server that the leader has sent TimeoutNow.
+// Notes a received message that may justify an election: a TimeoutNow, or a message of an unknown
+// kind, which could be one. Expects a follower to start an election at once if it is the only
+// server that the leader has sent TimeoutNow.
 void on_message_to_candidate(Model& model, const TrackedEvent& event) {
     TrackedServer& server = event.server;
     Candidacy& candidacy = server.candidacy;
@@ -110,9 +102,6 @@ void on_message_to_candidate(Model& model, const TrackedEvent& event) {
     if (message.kind == MessageKind::timeout_now || (is_unknown && model.has(Feature::transfers)))
         candidacy.timeout_now_term = std::max(
             {candidacy.timeout_now_term, message.term, message.term == 0 ? server.term : 0});
-    if (is_unknown || (message.kind == MessageKind::pre_vote_reply &&
-                       message.answer != TrackedMessage::Answer::no))
-        candidacy.possible_supporters.insert(event.record.peer);
     if (!event.can_handle_now) return;
     if (message.answers_vote() && message.answer == TrackedMessage::Answer::yes)
         on_vote_granted(model, event);
@@ -138,8 +127,8 @@ void watch_candidates(Model& model, const TrackedEvent& event) {
         return on_own_vote(model, event);
     if (!event.is(Trigger::sends) || event.message->kind != MessageKind::pre_vote) return;
     if (server.candidacy.began == model.now()) return;
-    if (!model.raft.pre_vote && model.has(Feature::no_pre_vote))
-        model.count_neglected("ignored_pre_vote", server);
+    if (model.has(Feature::no_pre_vote))
+        model.count_case("ignored_pre_vote", server, {.is_neglected = !model.raft.pre_vote});
     on_campaign_begun(model, server);
     server.candidacy.is_pre_vote = true;
 }

@@ -154,7 +154,6 @@ struct Candidacy {
     Duration pause;         // the time between its last two attempts
     int attempts = 0;       // since it last heard from a leader
     bool is_pre_vote = false;
-    NodeSet possible_supporters;  // the servers that may have granted it a pre-vote
     NodeSet supporters;
     std::uint64_t timeout_now_term = 0;  // the term of the last TimeoutNow
     std::uint64_t transfer_term = 0;     // the term of the election that a TimeoutNow began

@@ -75,6 +75,7 @@ constexpr CommonName common_name_rows[] = {
     {"unconfirmed read", "read_is_confirmed", "a read was served without confirmation by a quorum"},
     {"unelected leader", "entries_from_winner",
      "a server sent entries in a term that it didn't win"},
+    {"disruptive server", "pre_vote_first", "a server raised its term without winning a pre-vote"},
     // Others
     {"refused downgrade", "downgrade", "the old version couldn't start on the new version's data"},
     {"over budget", "budget", "the Raft wasted work or time more often than a budget allows"},

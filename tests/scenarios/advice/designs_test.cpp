@@ -126,15 +126,6 @@ TEST(Designs, APreVoteMayCarryTheTermThatItsSenderHas) {
     }
 }
 
-TEST(Designs, AChangeOfMembersMayMakeAPreVoteNeedless) {
-    for (const auto kind : {raft::EntryKind::configuration, raft::EntryKind::command}) {
-        Story run;
-        run.add(TraceKind::appended, 1, kind, Story::with(nobody, 2));
-        run.add(TraceKind::voted, 1, 0, Story::with(node(1)));
-        EXPECT_EQ(run.bad("ignored_pre_vote"), kind == raft::EntryKind::command ? 1U : 0U);
-    }
-}
-
 TEST(Designs, ALeaderMayResignAndThenTellSeveralVoters) {
     for (const std::uint32_t told : {0U, 1U, 2U}) {
         Story run;

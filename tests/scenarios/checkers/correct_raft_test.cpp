@@ -141,8 +141,8 @@ TEST(CorrectRaft, GivesEachCheckThatIsNotSkippedSomethingToCompare) {
     for (std::uint8_t i = 0; i < raft::evidence_count; ++i) {
         const EvidenceSet missing{Evidence{i}};
         Names expected = checks_beyond_these_runs();
-        // checked_without() passes no reads on.
-        expected.insert({"read_covers_writes", "read_is_confirmed"});
+        // checked_without() passes on neither reads nor the setting of pre-vote.
+        expected.insert({"read_covers_writes", "read_is_confirmed", "pre_vote_first"});
         for (const raft::SkippedCheck& skipped : checks_skipped_without(missing))
             expected.insert(name_of(skipped.check));
         Names idle = all_checks();

@@ -117,10 +117,24 @@ TEST(Hazards, OfAnUnwantedRemovalLeavesAServerBehind) {
     EXPECT_EQ(result.findings.back().verdict, Verdict::liveness);
 }
 
+TEST(Hazards, OfARaisedTermDeposesAHealthyLeader) {
+    const std::string steps =
+        "nodes 3\nelect n1\nc1 put x 1 -> ok\nisolate n3 for 2s\nalways n1 is leader for 4s\n";
+    EXPECT_EQ(play(steps).verdict, Verdict::passed);
+    const RunResult result = play("mutation pre_vote_raises_term\n" + steps);
+    const auto has = [&result](std::string_view name) {
+        return std::any_of(result.findings.begin(), result.findings.end(),
+                           [name](const Finding& finding) { return finding.name == name; });
+    };
+    EXPECT_TRUE(has("pre_vote_first"));
+    EXPECT_TRUE(has("always"));
+}
+
 TEST(Hazards, EachHaveAStory) {
-    // The first is above, because its harm is no property. The second needs a Raft that switches
-    // when it applies, so its story is Conditions.AServerMustApplyItsChangesBeforeItStands.
-    std::set<Check> told{members_as_requested, committed_configuration};
+    // The first two are above, because their harm is no property. The third needs a Raft that
+    // switches when it applies, so its story is
+    // Conditions.AServerMustApplyItsChangesBeforeItStands.
+    std::set<Check> told{members_as_requested, pre_vote_first, committed_configuration};
     for (const Story& story : stories())
         for (const Check rule : story.rules) {
             EXPECT_TRUE(check_row(rule).leads_to.contains(story.harm)) << name_of(rule);

@@ -18,6 +18,7 @@ bool has_kept_its_term(const ObservedServer& s) {
 
 void Checkers::term_changed(ObservedServer& s, Term term) {
     monotonic_term(s, term);
+    if (term > s.term) enters_term(s, term);
     if (term != s.term) s.counted = {};
     if (term != s.term) s.began_term_as_voter = s.configuration.voters().contains(s.self);
     s.term = term;
@@ -35,6 +36,9 @@ void Checkers::role_changed(ObservedServer& s, const Observation& o) {
         o.role == Role::leader && before != Role::candidate && s.elected_in != o.term;
     if (before != o.role && (has_asked || wins_at_once)) committed_configuration_at_election(s);
     if (o.role == Role::follower && is_node(o.peer) && o.peer != s.self) s.followed_in = o.term;
+    // Grants that came after the quorum are no reason to begin the term after this one.
+    if (before == Role::candidate && o.role != Role::pre_candidate && o.role != before)
+        s.permits.pre_votes = {};
     if (o.role == Role::leader && !led_already) elected(s);
 }
 

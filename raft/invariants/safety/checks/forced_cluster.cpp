@@ -22,6 +22,7 @@ void Checkers::forced(const Observation& o) {
     fresh.quorums_ = std::move(quorums_);
     fresh.ledger_ = std::move(ledger_);
     fresh.comparisons_ = comparisons_;
+    fresh.server(o.node).has_pre_vote = server(o.node).has_pre_vote;
     *this = std::move(fresh);
 }
 

@@ -79,6 +79,7 @@ void Checkers::sent(const SentMessage& m) {
     const bool is_from_leader =
         m.kind == MessageKind::append_entries || m.kind == MessageKind::install_snapshot;
     ObservedServer& s = server(m.from);
+    sent_with_pre_vote(s, m);
     const bool answers_candidate =
         m.kind == MessageKind::request_vote_reply || m.kind == MessageKind::pre_vote_reply;
     if (answers_candidate && !m.grants) s.refused_in = s.term;

@@ -31,17 +31,12 @@ NodeSet Checkers::leaders_behind(const ServedRead& read) const {
 
 // Returns true if nobody can be elected without the leader or one of the senders. With four voters,
 // one sender is enough for that. The members may change while a read waits, so each configuration
-// counts that the leader has used since that event, or may be using without having said so.
+// counts that the leader has used since that event.
 bool Checkers::has_confirmed(const ObservedServer& leader, NodeSet senders,
                              std::uint64_t since) const {
-    const auto is_enough_in = [&](const Configuration& members) {
+    return has_used(leader, since, [&](const Configuration& members) {
         return quorums_.meets_every_election(senders | NodeSet::of(leader.self), members);
-    };
-    if (is_enough_in(leader.configuration) || is_enough_in(configuration_of(leader))) return true;
-    const std::vector<FormerConfiguration>& former = leader.former_configurations;
-    for (auto used = former.rbegin(); used != former.rend() && used->used_until >= since; ++used)
-        if (is_enough_in(used->configuration)) return true;
-    return false;
+    });
 }
 
 // Reports a read that was served although no possible leader had heard from a quorum since it

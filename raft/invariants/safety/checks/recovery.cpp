@@ -63,6 +63,7 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
     if (std::exchange(s.has_started, true) && o.term > s.disk.term() && !s.certain_term)
         s.certain_term = s.disk.term();
     s.term = s.written_term = s.started_in = o.term;
+    highest_term_ = std::max(highest_term_, o.term);
     s.written_vote = o.peer;
     s.supported.clear();
     if (o.peer != nobody) {

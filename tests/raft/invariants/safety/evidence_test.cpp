@@ -30,7 +30,8 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({recovery}), "durable_state_recovered ");
     EXPECT_EQ(skipped_without({states}), "exactly_once apply_within_commit ");
     EXPECT_EQ(skipped_without({votes_sent}),
-              "persisted_before_sent quorum_recount counts_votes_sent entries_from_winner ");
+              "persisted_before_sent quorum_recount counts_votes_sent entries_from_winner "
+              "pre_vote_first ");
     EXPECT_EQ(skipped_without({votes_received}), "counts_votes_sent ");
     EXPECT_EQ(skipped_without({acks_sent}),
               "persisted_before_sent quorum_recount match_is_acknowledged ");
@@ -43,7 +44,8 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
               "election_safety leader_append_only leader_completeness durability quorum_recount "
               "counts_votes_sent match_is_acknowledged commits_own_term_only leader_commits_first "
               "removes_only_conflicts monotonic_match one_change_at_a_time exclusive_lease "
-              "keeps_saved_vote committed_configuration entries_from_winner read_is_confirmed ");
+              "keeps_saved_vote committed_configuration entries_from_winner read_is_confirmed "
+              "pre_vote_first ");
     EXPECT_EQ(skipped_without({log}),
               "leader_append_only log_matching leader_completeness durability "
               "persisted_before_sent quorum_recount commits_own_term_only leader_commits_first "
@@ -55,7 +57,7 @@ TEST(Evidence, EachKindIsNeededByTheseChecks) {
     EXPECT_EQ(skipped_without({members}),
               "quorum_recount acknowledged_before_durable overlapping_quorums one_change_at_a_time "
               "latest_configuration members_as_requested committed_configuration "
-              "entries_from_winner read_is_confirmed snapshot_members ");
+              "entries_from_winner read_is_confirmed snapshot_members pre_vote_first ");
     EXPECT_EQ(skipped_without({members_of_snapshots}), "snapshot_members ");
 }
 
