@@ -28,12 +28,12 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libc6-dev
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0  # tools/dev/lint needs the history to tell which files are new
           persist-credentials: false
       # Debian 12's toolchains are too old.
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: '1.27'
           cache: false
@@ -41,7 +41,7 @@ jobs:
         with:
           toolchain: '1.100'
           components: clippy, rustfmt, llvm-tools
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           environment-name: toolchains
           condarc: 'channels: [conda-forge]'
@@ -58,7 +58,7 @@ jobs:
           done
           printf '%s\n' "$bin" /opt/compilers >> "$GITHUB_PATH"
       - if: github.ref_type != 'tag'  # a release is built from its sources alone
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           key: ci-${{ github.sha }}
           restore-keys: ci-
@@ -71,7 +71,7 @@ jobs:
       - run: .ci/run
         timeout-minutes: 90  # below the job's limit, so that the logs of a hang are uploaded
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ github.run_attempt }}
           path: build/*/Testing/Temporary
@@ -85,7 +85,7 @@ jobs:
       - if: github.ref_type == 'tag'
         run: ./tools/package
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: packages
           if-no-files-found: error
@@ -97,7 +97,7 @@ jobs:
       - if: github.ref_type == 'tag'
         run: ./tools/docs/site/build
       - if: github.ref_type == 'tag'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: site
           if-no-files-found: error
@@ -111,7 +111,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: packages
       - name: Publish the release
@@ -133,12 +133,12 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: site
           path: site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -36,7 +36,7 @@ jobs:
           archive: ''  # fill in the URL or the path of a release's archive
           sha256: ''   # and its checksum
       - name: Cache the builds
-        uses: actions/cache@v4
+        uses: actions/cache@v6
         with:
           path: ~/.cache/whitewater
           # GitHub never updates a cache, so each commit saves its own, and starts from the latest.
