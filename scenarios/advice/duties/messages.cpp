@@ -190,12 +190,12 @@ void Model::follow_delivered(const TrackedEvent& event) {
 namespace {
 
 bool contradicts_log(const TrackedServer& server, std::uint64_t index, std::uint64_t term) {
-    return server.term_at(index) != 0 && server.term_at(index) != term;
+    return term != 0 && server.term_at(index) != 0 && server.term_at(index) != term;
 }
 
 // Returns true if the fields that the adapter reports for a message contradict its sender's state.
 // It accepts doubtful cases, because a message may leave before that state is saved, or long after
-// it has changed.
+// it has changed. An optional field that is 0 may have been omitted, so it contradicts nothing.
 bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
     if (message.replicates()) {
         if (!server.leads() || message.term != server.term || !message.has_details) return false;
@@ -204,10 +204,11 @@ bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
             return true;
         // A chunk holds the bytes from `offset` to `end` of a snapshot with `size` bytes.
         if (message.kind == MessageKind::install_snapshot)
-            return message.offset > message.end || message.end > message.size ||
-                   message.end - message.offset > message.bytes;
+            return (message.size != 0 && message.end > message.size) ||
+                   (message.offset != 0 && message.end != 0 &&
+                    message.end - message.offset > message.bytes);
         const bool has_more_entries_than_bytes =
-            message.index != 0 && message.index - message.prev > message.bytes;
+            message.index != 0 && message.prev != 0 && message.index - message.prev > message.bytes;
         return contradicts_log(server, message.prev, message.prev_term) ||
                has_more_entries_than_bytes;
     }
@@ -221,7 +222,8 @@ bool is_mislabeled(const TrackedServer& server, const TrackedMessage& message) {
     const TrackedMessage& request = *message.request;
     if (message.kind == MessageKind::install_snapshot_reply && message.has_details &&
         request.has_details)
-        return message.offset != request.offset || message.end > request.size;
+        return (message.offset != 0 && request.offset != 0 && message.offset != request.offset) ||
+               (request.size != 0 && message.end > request.size);
     if (message.answer != TrackedMessage::Answer::yes ||
         message.kind == MessageKind::pre_vote_reply)
         return false;

@@ -35,6 +35,7 @@ class WrongMessageFinder {
             return {};
         // The original message was already checked.
         if (details.find(TraceDetail::retransmission)) return {};
+        reports_prev_term_ |= details.find(TraceDetail::prev_term).value_or(0) != 0;
         if (kind == append_entries) return wrong_append(event);
         if (kind == request_vote) return overstated_log(event);
         if (kind == request_vote_reply && !is_refusal(details)) return unasked_vote(event);
@@ -217,11 +218,11 @@ class WrongMessageFinder {
         if (view.role != Role::leader || view.term.value != sent.term || own_term == Term{})
             return {};
         // The trace only suggests the terms of entries within a snapshot, so they prove nothing.
-        // But no entry has the term 0.
+        // But no entry has the term 0, so that is wrong unless the adapter omits the field.
         const std::uint64_t named_term = run_.detail(sent.seq, TraceDetail::prev_term);
         const auto snapshot = compacted_.find(sent.node);
         const bool is_compacted = snapshot != compacted_.end() && previous.value < snapshot->second;
-        if (is_compacted && named_term != 0) return {};
+        if (named_term != 0 ? is_compacted : !reports_prev_term_) return {};
         if (own_term.value == named_term) return {};
         return Statement{sent.seq}
             .add("{0.node}, {1.role}, sent {0.peer} {0.message}, although its own log {1.log}.",
@@ -234,7 +235,8 @@ class WrongMessageFinder {
     }
 
     const TraceQueries& run_;
-    NodeSet bad_disks_;  // servers with a disk fault, which may reject any append
+    bool reports_prev_term_ = false;  // an append so far had that optional field
+    NodeSet bad_disks_;               // servers with a disk fault, which may reject any append
     std::map<NodeId, std::uint64_t> compacted_;  // the last index of each server's snapshot
     // By follower and leader: how many appends deserve a rejection that hasn't been sent yet.
     std::map<std::pair<NodeId, NodeId>, std::uint64_t> may_reject_;

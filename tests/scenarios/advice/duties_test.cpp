@@ -80,6 +80,29 @@ TEST(Duties, NoticeAStaleCommitIndexButNotAnAppendWithoutOne) {
     EXPECT_EQ(count_of({"stale_commits", writes, showing(0)}).cost.needless, 0U);
 }
 
+TEST(Duties, NoticeAWrongLabelButNotAnOmittedOne) {
+    using Content = raft::MessageContent;
+    const auto labeling = [](void (*relabel)(Content&)) {
+        const Alteration alteration{.change = [relabel](raft::Effects& effects) {
+            for (raft::Outgoing& message : effects.messages)
+                if (message.content) relabel(*message.content);
+        }};
+        const std::string snapshots = "raft snapshot-every 20 keep 0 chunk 40B\n";
+        return Neglect{"wrong_labels", snapshots + backlog, alteration};
+    };
+    expect_noticed(labeling([](Content& content) { content.last_term = {99}; }));
+    void (*const omissions[])(Content&) = {
+        [](Content& content) { content.last_term = {}; },
+        [](Content& content) { content.entry.term = {}; },
+        [](Content& content) { content.entry.index = {}; },
+        [](Content& content) { content.offset = 0; },
+        [](Content& content) { content.end = 0; },
+        [](Content& content) { content.size = 0; },
+    };
+    for (const auto& omit : omissions)
+        EXPECT_EQ(count_of(labeling(omit)).cost.needless, 0U) << &omit - omissions;
+}
+
 TEST(Duties, NoticeAnAppendThatRepeatsAcknowledgedEntries) {
     const Alteration repeats_the_log{.change = [](raft::Effects& effects) {
         for (raft::Outgoing& message : effects.messages)
