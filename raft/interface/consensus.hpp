@@ -302,6 +302,7 @@ struct ConsensusFailure {
     std::string kind{};
     std::vector<std::string> frames{};
     std::string message{};  // the reason alone, without the server or the program that gave it
+    std::string hint{};     // names the faults that were injected into the server just before
 };
 
 // Lets consensus look ahead in the state machine, which gets the commands only after a step.

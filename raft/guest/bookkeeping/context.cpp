@@ -7,6 +7,8 @@
 #include <span>
 #include <utility>
 
+#include "sim/base/activity.hpp"
+
 namespace whitewater::raft::guest {
 
 namespace {
@@ -73,6 +75,22 @@ void Context::note(std::string_view line) const {
     if (settings.is_recorded) effects->notes.push_back(append(as_bytes(line), effects->bytes));
 }
 
+void Context::note_fault(std::string_view fault) {
+    constexpr std::size_t longest = 300;
+    if (std::exchange(latest_faults_time, activity().now) != activity().now) latest_faults.clear();
+    if (latest_faults.size() < longest && !latest_faults.contains(fault))
+        latest_faults += (latest_faults.empty() ? "" : "; ") + std::string(fault);
+}
+
+// One call of a library may span several events. n3 reads a truncated snapshot, waits 2 ms for its
+// disk, and panics when it restores that snapshot. So a fault of an earlier event counts, too.
+std::string Context::fault_hint() const {
+    const Duration age = activity().now - latest_faults_time;
+    if (latest_faults.empty() || age > settings.election_max) return {};
+    return fmt::format("{} before {} failed, Whitewater injected a fault: {}",
+                       age.us == 0 ? "just" : to_text(age), name_of(settings.self), latest_faults);
+}
+
 void Context::fail(std::string name, std::string variant, std::string sentence) {
     if (failure) return;
     failure =
@@ -87,6 +105,7 @@ void Context::fail(const ww_crash& crash) {
     fail("failure", "reported", kind + (kind.empty() || message.empty() ? "" : ": ") + message);
     failure->relation = message;
     failure->kind = kind;
+    failure->hint = fault_hint();
     if (crash.frames == nullptr) return;
     for (const char* frame : std::span(crash.frames, crash.frame_count))
         failure->frames.push_back(text_or_empty(frame));

@@ -59,6 +59,10 @@ struct Context {
 
     // Adds a line to the server's log, if the run is recorded.
     void note(std::string_view line) const;
+    // Remembers a fault that the adapter or the disk has just injected: "its save failed".
+    void note_fault(std::string_view fault);
+    // Returns the hint for a crash at this moment, or "" if no recent fault may explain it.
+    std::string fault_hint() const;
     // These set `failure`, unless there is one. The Guest throws it after the adapter has returned.
     void fail(std::string name, std::string variant, std::string sentence);
     void fail(const ww_crash& crash);
@@ -77,6 +81,8 @@ struct Context {
     RecordedCall call;
     Reporter reporter{adapter, call, disk, observer};
     std::optional<ConsensusFailure> failure;
+    std::string latest_faults;  // all that were injected at the time `latest_faults_time`
+    Time latest_faults_time;
     // The server halts or shuts down, so `call.leaves` ends its process but not its membership.
     bool stays_member = false;
     bool has_formed = false;  // the adapter has reported that all initial members have joined

@@ -213,6 +213,7 @@ void Guest::go_on() {
     if (store_->saved_id() != 0) return deliver({WW_SAVED, {}, store_->take_saved_id()});
     if (store_->has_failure()) {
         const SaveStore::Failure failure = store_->take_failure();
+        context_->note_fault("a save failed");
         return deliver({WW_SAVE_FAILED, {}, failure.last_id, {failure.is_disk_full ? 1U : 0U}});
     }
     if (applier_->is_early_snapshot_due()) {
@@ -277,8 +278,8 @@ void Guest::call_step(const Event& event) {
     if (context_->watcher) context_->watcher->note_event(out);
     try {
         context_->adapter.step(context_->server, out);
-    } catch (const ConsensusFailure&) {
-        rethrow_first_failure();
+    } catch (ConsensusFailure& failure) {
+        rethrow_first_failure(failure);
     }
     end_call();
 }
@@ -292,11 +293,12 @@ void Guest::begin_call() {
 }
 
 // n1's store has lost its snapshot, and the library panics in the same call because it misses
-// entries. The loss is the bug, so this throws that instead. REQUIRES: the panic is being handled.
-void Guest::rethrow_first_failure() const {
+// entries. The loss is the bug, so this throws that instead.
+void Guest::rethrow_first_failure(ConsensusFailure& panic) const {
     const std::optional<ConsensusFailure>& first = context_->failure;
     if (first && first->name == "storage") throw ConsensusFailure(*first);
-    throw;
+    panic.hint = context_->fault_hint();
+    throw std::move(panic);
 }
 
 // A failure ends the run, but the lines that the server has logged, and what its store has

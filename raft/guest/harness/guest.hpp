@@ -123,7 +123,7 @@ class Guest final : public Consensus {
     void deliver_change(const Event& request);
     void call_step(const Event& event);
     void begin_call();
-    [[noreturn]] void rethrow_first_failure() const;
+    [[noreturn]] void rethrow_first_failure(ConsensusFailure& panic) const;
     void end_call();
     void conclude();
     std::uint64_t told_apply_delay_us() const;

@@ -204,8 +204,11 @@ void Harness::add_later_functions() {
     receive<&ww_harness::log>([](ww_harness* harness, const char* line) {
         const auto& ours = *static_cast<Harness*>(harness);
         Context& context = *ours.owner.context_;
-        if (line != nullptr && ours.is_in_call && admit({.bytes = std::strlen(line)}, context))
-            context.note(line);
+        if (line == nullptr || !ours.is_in_call || !admit({.bytes = std::strlen(line)}, context))
+            return;
+        context.note(line);
+        constexpr std::string_view prefix = "injected fault: ";
+        if (std::string_view(line).starts_with(prefix)) context.note_fault(line + prefix.size());
     });
     receive<&ww_harness::leave>([](ww_harness* harness) {
         perform(harness, "leave", {}, [](Guest& guest) {

@@ -158,8 +158,8 @@ void Guest::boot() {
     if (context.watcher) context.watcher->note_start(from);
     try {
         context.server = context.adapter.start(*harness_, from);
-    } catch (const ConsensusFailure&) {
-        rethrow_first_failure();
+    } catch (ConsensusFailure& failure) {
+        rethrow_first_failure(failure);
     }
     if (context.server == nullptr) context.fail("start", "returned_null", "start() returned NULL");
     end_call();

@@ -195,6 +195,7 @@ void OwnStore::note_undetectable_loss() {
 // -- Errors ---------------------------------------------------------------------------------------
 
 void OwnStore::note_disk_error() {
+    context().note_fault("a file operation failed");
     had_disk_error_ = true;
     refusals_ = {};
 }

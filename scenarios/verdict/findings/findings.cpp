@@ -104,6 +104,7 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
     finding.message = failure.message;
+    finding.hint = failure.hint;
     finding.signature = failure.name + (failure.relation.empty() ? "" : ": " + failure.relation);
     if (failure.server != nobody) finding.servers = {failure.server};
     // These IDs would be the same for every crash, so the reason and the place make a better one.

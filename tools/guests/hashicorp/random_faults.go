@@ -5,8 +5,11 @@ package main
 import (
 	"errors"
 	"math/rand"
+	"runtime"
 	"strings"
 	"time"
+
+	"whitewater/sim"
 )
 
 // randomFaults strikes random calls during the first 20 s after begin. Then the faults stop, so
@@ -45,6 +48,8 @@ type storeErrors struct{ randomFaults }
 // oneIn returns errStore for one in `odds` calls, and otherwise nil.
 func (e *storeErrors) oneIn(odds int) error {
 	if e.strikes(odds) {
+		caller, _, _, _ := runtime.Caller(1)
+		sim.NoteFault("%s returned an error", runtime.FuncForPC(caller).Name())
 		return errStore
 	}
 	return nil

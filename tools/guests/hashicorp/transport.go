@@ -117,6 +117,7 @@ func (t *transport) begin(to uint64, request ww.Message) *call {
 	t.faults.delayWrite()
 	begun := t.connections.begin(to, request)
 	if t.faults.breaks.strikes(oddsForRequests) {
+		sim.NoteFault("the connection to n%d broke during a call", to)
 		t.connections.reset(begun)
 	}
 	t.faults.delayWrite()

@@ -46,12 +46,13 @@ type snapshotStream struct {
 	unread *bytes.Reader
 	end    error // what a read returns after the last byte
 	faults *transportFaults
+	size   int64 // of the whole snapshot
 }
 
 // newSnapshotStream returns a stream of the bytes that have arrived. If they are fewer than `size`,
 // the connection was either reset or closed, and the latter looks like the end of the snapshot.
 func (f *transportFaults) newSnapshotStream(arrived []byte, size int64) *snapshotStream {
-	stream := &snapshotStream{bytes.NewReader(arrived), io.EOF, f}
+	stream := &snapshotStream{bytes.NewReader(arrived), io.EOF, f, size}
 	if int64(len(arrived)) < size && rand.Intn(2) == 0 {
 		stream.end = errReset
 	}
@@ -60,6 +61,10 @@ func (f *transportFaults) newSnapshotStream(arrived []byte, size int64) *snapsho
 
 func (s *snapshotStream) Read(buffer []byte) (int, error) {
 	if s.unread.Len() == 0 {
+		if arrived := s.unread.Size(); arrived < s.size {
+			sim.NoteFault("a snapshot's stream was cut after %d of %d bytes", arrived, s.size)
+			s.size = arrived // so that another read doesn't repeat it
+		}
 		return 0, s.end
 	}
 	s.faults.delays.delay(oddsForSnapshots, longestSnapshot)

@@ -170,6 +170,12 @@ func (n *Node) Write(line []byte) (int, error) {
 	return len(line), nil
 }
 
+// NoteFault says that the adapter has just injected a fault into the running server, such as "the
+// snapshot ended early". The trace shows that, and so does the report of a panic that follows.
+func NoteFault(format string, arguments ...any) {
+	fmt.Fprintf(current.Load().harness, "injected fault: "+format, arguments...)
+}
+
 // Logf adds a line to the trace.
 func (n *Node) Logf(format string, arguments ...any) {
 	if n.IsRecorded {
