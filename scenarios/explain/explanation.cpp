@@ -185,7 +185,7 @@ Explanation with_evidence(Explanation explanation, const sim::Trace& trace) {
         const sim::Seq seq = each.events.front();
         // The sentence about a refused start quotes these lines already.
         if (seq == explanation.cause && trace.records[seq - 1].kind != sim::Kind::boot &&
-            !ends_before_its_failure(explanation, trace))
+            !has_stopped_unexplained(explanation, trace))
             each.log = log.take_lines_of(seq);
     }
     if (!trace.findings.empty() && trace.findings.front().verdict == "liveness")

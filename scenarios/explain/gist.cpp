@@ -2,6 +2,7 @@
 #include "scenarios/explain/gist.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "kv/cluster/observers/membership.hpp"
 #include "kv/cluster/observers/phrases.hpp"
@@ -94,10 +95,11 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
     return has_news ? words_of(step) : "";
 }
 
-bool ends_before_its_failure(const Explanation& explanation, const sim::Trace& trace) {
-    return explanation.gist.empty() && !trace.findings.empty() &&
-           trace.findings.front().name == "crash" && explanation.cause == trace.records.size() &&
-           trace.records.back().time < trace.findings.front().at;
+bool has_stopped_unexplained(const Explanation& explanation, const sim::Trace& trace) {
+    if (!explanation.gist.empty() || trace.findings.empty()) return false;
+    const std::set<std::string_view> endings{"exit",      "crash", "failure", "exception",
+                                             "assertion", "hang",  "adapter"};
+    return endings.contains(trace.findings.front().name);
 }
 
 sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index) {
@@ -123,7 +125,7 @@ sim::Seq event_behind(raft::Check check, sim::Seq seen, const TraceIndex& index)
 // first. Other events that their sentences cite fill the remaining rows.
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace) {
     const sim::Seq cause = explanation.cause;
-    if (cause == 0 || trace.findings.empty() || ends_before_its_failure(explanation, trace))
+    if (cause == 0 || trace.findings.empty() || has_stopped_unexplained(explanation, trace))
         return {};
     std::vector<sim::Seq> essential{cause};
     std::vector<sim::Seq> cited;

@@ -18,8 +18,9 @@ std::string abridged_words_of(Step step, const Explanation& explanation, const s
 // Returns the events that show the cause and the harm, in the order of time.
 std::vector<sim::Seq> evidence_for(const Explanation& explanation, const sim::Trace& trace);
 
-// Returns true if the cause is only the last event before the one in which the process crashed.
-bool ends_before_its_failure(const Explanation& explanation, const sim::Trace& trace);
+// Returns true if a server crashed or gave up, and no event is known to have led to that. The
+// explanation's `cause` is then only its last event, which a report must not mark.
+bool has_stopped_unexplained(const Explanation& explanation, const sim::Trace& trace);
 
 // Returns the server's action that a violation of `check` at the event `seen` is about, or 0 if
 // that is the event itself.

@@ -109,43 +109,40 @@ Statement failed_start(const TraceQueries& run, const Record& boot,
 }
 
 // Describes the input on which a running server panicked or exited. `event` is its last event. The
-// statement cites no rule, so it is only a place to start. Returns nullopt if another server may
-// have been the one that failed.
+// statement cites no rule, so it is only a place to start. Returns nullopt if nothing links the
+// failure to an input. A timer is no such link: n3 gets a snapshot, its thread sleeps while it
+// reads that, and panics when the timer wakes it.
 WrongDecision failed_call(const TraceQueries& run, const Record& event,
                           const ExitMessage& exit_message) {
-    const bool is_input = of_kind(Kind::deliver, Kind::timer_fired, Kind::sync_done)(event);
     // The administrator's calls into a Raft have no events. If the trace ends with an action of the
     // follower n2, the leader n1 may have failed in such a call, so n2 isn't blamed.
-    const bool leads = run.index().server(event.node, event.seq).role == Role::leader;
-    const bool is_named = !run.index().finding()->servers.empty();
-    if (!is_input && !leads && !is_named && run.last(does(nobody, TraceKind::requested)) != 0)
-        return {};
-    // The sentence is built in pieces: what led to the failure, that the server failed, and its
-    // exit message. A finished sync says little, so it is preceded by the input that led to the
-    // write.
-    Statement statement =
-        event.kind == Kind::sync_done ? run.trigger_sentence(event.seq) : Statement{};
-    statement.seq = event.seq;
-    if (event.kind == Kind::deliver)
+    const bool has_surely_failed = !run.index().finding()->servers.empty() ||
+                                   run.index().server(event.node, event.seq).role == Role::leader ||
+                                   run.last(does(nobody, TraceKind::requested)) == 0;
+    Statement statement;
+    if (event.kind == Kind::deliver) {
         statement =
             run.on_arrival(event.seq)
                 .add(" It failed on that message")
                 .with_summary("{0.node} failed when it received {0.message} from {0.peer}.");
-    else if (run[event.cause].kind == Kind::deliver && !is_input)
+    } else if (event.kind == Kind::sync_done) {
+        // A message that has waited for this write may be what the server failed on.
+        if (run.last({Kind::deliver, event.node}, event.seq) > event.cause) return {};
+        // A finished sync says little, so it is preceded by the input that led to the write.
+        statement = run.trigger_sentence(event.seq);
+        statement.seq = event.seq;
+        statement.add("{0.node} failed when a write reached its disk,", {run.cite(event.seq)})
+            .with_summary("{0.node} failed when a write reached its disk.");
+    } else if (event.kind != Kind::timer_fired && run[event.cause].kind == Kind::deliver &&
+               has_surely_failed) {
         statement =
             run.on_arrival(event.cause)
                 .add(" Right after that, it failed")
                 .with_summary(
                     "{0.node} failed right after it had received {0.message} from {0.peer}.");
-    else
-        statement.add("{0.node} failed", {run.cite(event.seq)})
-            .with_summary(
-                event.kind == Kind::timer_fired
-                    ? "{0.node} failed when its timer fired."
-                    : "{0.node} failed after the marked event, the last one that it recorded.");
-    if (event.kind == Kind::sync_done)
-        statement.add(" when a write reached its disk,")
-            .with_summary("{0.node} failed when a write reached its disk.");
+    } else {
+        return {};
+    }
     statement.add(" with {0.words}.", {exit_message});
     add_background(run, event, statement);
     return statement;

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "raft/invariants/safety/names.hpp"
+#include "scenarios/explain/gist.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
@@ -78,6 +79,7 @@ ReplayReport report_of(std::vector<Finding> findings, const sim::Trace& trace,
     const auto verdict = findings.empty() ? Verdict{} : findings.front().verdict;
     ReplayReport report{verdict, std::move(findings), explanation.sentences, "", explanation.cause};
     if (report.findings.empty()) return report;
+    if (kv::has_stopped_unexplained(explanation, trace)) report.cause = 0;
     report.opening = short_explanation(report.findings, trace, explanation);
     return report;
 }

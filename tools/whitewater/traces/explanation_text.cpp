@@ -8,6 +8,7 @@
 
 #include "kv/cluster/observers/membership.hpp"
 #include "scenarios/explain/builder/trace_index.hpp"
+#include "scenarios/explain/gist.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -66,7 +67,9 @@ std::string to_text(const kv::Explanation& explanation, const sim::Trace& trace,
     const std::size_t columns = explanation_width();
     std::string text = fmt::format("{}{}\n", cause_lines(explanation, trace), title);
     std::size_t number = 0;
-    bool has_marked = trace.findings.empty() && !explanation.is_decision;  // no cause to mark
+    // In these cases, there is no cause to mark.
+    bool has_marked = (trace.findings.empty() && !explanation.is_decision) ||
+                      kv::has_stopped_unexplained(explanation, trace);
     for (const kv::Sentence& sentence : explanation.sentences) {
         const sim::Seq seq = sentence.events.front();
         const bool is_cause = !has_marked && seq == explanation.cause;
