@@ -23,33 +23,12 @@ std::string first_lines(const std::vector<std::string>& lines, std::size_t most)
     return text;
 }
 
-// Go prints a frame as "go.etcd.io/raft/v3.(*raftLog).commitTo(0xc0, 0x5)", and below it, after a
-// tab, "/src/raft/log.go:324 +0x105". Returns the first stack without the frames of loggers.
-std::vector<std::string> go_frames(const std::vector<std::string_view>& lines, std::size_t first) {
-    std::vector<std::string> frames;
-    for (std::size_t i = first; i + 1 < lines.size(); ++i) {
-        if (lines[i].empty() && !frames.empty()) break;
-        if (!lines[i].ends_with(')') || !has_any(lines[i + 1], {".go:"})) continue;
-        const std::string_view function = lines[i].substr(0, lines[i].rfind('('));
-        const std::string_view place = lines[i + 1].substr(0, lines[i + 1].find(" +0x"));
-        if (!is_helper(function))
-            frames.push_back(fmt::format("  {} {}", function.substr(function.rfind('/') + 1),
-                                         place.substr(place.find_last_of("/\t") + 1)));
-    }
-    return frames;
-}
-
-// Returns the lines of standard error that are about the finding, without their heading.
-std::string stderr_quote(const Finding& finding, std::string_view standard_error) {
-    const std::string lines = relevant_stderr_lines(finding, standard_error);
-    return lines.empty() ? "" : lines.substr(lines.find('\n') + 1);
-}
-
 std::string crash_excerpt(const Finding& finding, std::string_view standard_error) {
-    const std::string frames = top_of_go_stack(finding, standard_error);
-    if (!frames.empty()) return "The top of the stack, without its error handling:\n" + frames;
-    const std::string quote = stderr_quote(finding, standard_error);
-    return quote.empty() ? "" : "From stderr.txt:\n" + quote;
+    std::string text = crash_stack_lines(finding);
+    const std::string lines = relevant_stderr_lines(finding, standard_error);
+    const std::string quote = lines.substr(lines.find('\n') + 1);  // without its heading
+    if (!quote.empty() && !has_line_numbers(finding)) text += "  from stderr.txt:\n" + quote;
+    return text;
 }
 
 // Returns the stacks of the threads that look stuck. A healthy server of hashicorp/raft has
@@ -83,13 +62,6 @@ std::string stuck_threads(std::string_view stacks) {
 }
 
 }  // namespace
-
-std::string top_of_go_stack(const Finding& finding, std::string_view standard_error) {
-    constexpr std::size_t most_frames = 5;
-    const std::optional<CrashReport> crash = crash_at_end_of(standard_error);
-    if (!crash || stderr_quote(finding, standard_error).empty()) return {};
-    return first_lines(go_frames(lines_of(standard_error), crash->line), most_frames);
-}
 
 std::string stack_excerpt(const RecordedRun& run) {
     const Finding& finding = run.result.findings.front();

@@ -43,10 +43,6 @@ std::string story_list(const RecordedRun& run, const std::vector<const Finding*>
 // Returns a diagram in Mermaid that can be read at the width of an issue.
 std::string report_diagram(const RecordedRun& run);
 
-// Returns one indented line for each of the top frames, if the finding is the panic of a Go
-// program.
-std::string top_of_go_stack(const Finding& finding, std::string_view standard_error);
-
 // Returns a few lines from the stack of a crash, or of the threads that look stuck.
 std::string stack_excerpt(const RecordedRun& run);
 

@@ -204,8 +204,9 @@ std::string failure_lines(const Scenario& scenario, const RunResult& result,
     } else {
         text += words.account + other_lines(result, 0, wording);
     }
-    text += stack_lines(first, result.stacks);
-    text += words.stack.empty() ? relevant_stderr_lines(first, result.standard_error) : words.stack;
+    text += stack_lines(first, result.stacks) + crash_stack_lines(first);
+    if (words.account.empty() || !has_line_numbers(first))
+        text += relevant_stderr_lines(first, result.standard_error);
     text += excused_lines(result, wording) + exemption_lines(result.exemptions);
     // Advice fails a run only on request, or with our own Raft. So the reader needs that word.
     if (wording == Wording::complete ? !gravity_of(first).empty() : gravity_of(first) == "advice")
@@ -276,6 +277,7 @@ nlohmann::ordered_json findings_json(const std::vector<Finding>& findings) {
                      {"operations", Json::array()},
                      {"gravity", gravity_of(finding).empty() ? Json() : Json(gravity_of(finding))}};
         if (!finding.hint.empty()) json["hint"] = finding.hint;
+        if (!finding.stack.empty()) json["stack"] = finding.stack;
         if (finding.subcase != Subcase::plain) json["subcase"] = name_of(finding.subcase);
         for (const NodeId id : finding.servers) json["servers"].push_back(name_of(id));
         for (const raft::EntryId entry : finding.entries)

@@ -34,7 +34,6 @@ struct FailureWords {
     // Escaped lines that explain the failure. They replace the findings' sentences, unless they are
     // empty.
     std::string account;
-    std::string stack{};  // escaped lines that replace the quote from standard error, if any
 };
 // Describes a failure: the verdict, the line of the scenario, what happened, and when. Then come
 // other findings, and the ID.

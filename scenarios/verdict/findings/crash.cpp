@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <initializer_list>
+#include <set>
 #include <span>
 #include <utility>
 #include <vector>
@@ -14,6 +15,8 @@
 namespace whitewater::scenarios {
 
 namespace {
+
+constexpr std::size_t widest_quote = 200;  // in bytes
 
 // The lines from some point to the end of the text. A parser tries to match at the first one.
 using RemainingLines = std::span<const std::string_view>;
@@ -50,13 +53,17 @@ CrashReport crash_in_file(std::string reason, std::string_view place) {
         std::move(reason), {name}, {fmt::format("{}:{}", file, before(after(place, ":"), ":"))}};
 }
 
-// Returns the functions of the goroutine whose heading is the first line.
+// Returns the frames of the goroutine whose heading is the first line. Go prints a frame as
+// "raft.(*raftLog).commitTo(0xc0, 0x5)", and below it, after a tab, "/src/log.go:324 +0x105".
 std::vector<std::string> go_frames(RemainingLines lines) {
     std::vector<std::string> frames;
     for (std::size_t i = 1; i < lines.size() && !lines[i].empty(); ++i) {
         // The frames above only re-raise the panic.
         if (lines[i].starts_with("panic(")) frames.clear();
-        if (!is_indented(lines[i])) frames.emplace_back(lines[i].substr(0, lines[i].rfind('(')));
+        if (!is_indented(lines[i]))
+            frames.emplace_back(lines[i].substr(0, lines[i].rfind('(')));
+        else if (lines[i].starts_with('\t') && !frames.empty())
+            frames.back() += before(lines[i], " +0x");
     }
     return frames;
 }
@@ -81,7 +88,9 @@ std::optional<CrashReport> go_panic(RemainingLines lines) {
     std::size_t i = 0;
     while (i < lines.size() && !lines[i].starts_with("goroutine ")) ++i;
     const std::vector<std::string> frames = go_frames(lines.subspan(i));
-    CrashReport crash{std::string(lines[0]), first_own_function(frames), {old_go_place(frames)}};
+    const std::vector<std::string> names = functions_in(frames);
+    CrashReport crash{std::string(lines[0]), first_own_function(names), {old_go_place(names)}};
+    crash.frames = frames;
     for (; i < lines.size(); crash.length = ++i) {
         const bool is_function = i + 1 < lines.size() && lines[i + 1].starts_with('\t');
         if (!is_function && !lines[i].empty() &&
@@ -282,11 +291,49 @@ std::string function_in(std::string_view signature) {
     return std::string(name.substr(name.find_last_of(": *&") + 1));
 }
 
+std::vector<std::string> functions_in(std::vector<std::string> frames) {
+    for (std::string& frame : frames) frame.resize(before(frame, "\t").size());
+    return frames;
+}
+
+// Keeps the top frames that belong neither to a kit nor to error handling, and below those the
+// first frame of each other folder. If a library hands bad data to its adapter, which fails six
+// calls deep in a codec, the library's frame is then still there.
+std::vector<std::string> abridged_stack(const std::vector<std::string>& frames) {
+    constexpr std::size_t top_frames = 5;
+    constexpr std::size_t most_frames = 8;
+    std::vector<std::string> stack;
+    std::set<std::string_view> folders;
+    for (const std::string_view frame : frames) {
+        const std::string_view function = before(frame, "\t");
+        if (is_helper(function) ||
+            starts_with_any(function, {"whitewater/", "whitewater.", "reflect.", "created by "}))
+            continue;
+        const std::string_view place = trimmed(frame.substr(function.size()));
+        const std::size_t file = place.rfind('/') + 1;
+        const bool is_in_new_folder = folders.insert(place.substr(0, file)).second;
+        if (stack.size() < (is_in_new_folder ? most_frames : top_frames))
+            stack.push_back(fmt::format("{}{}{}", function.substr(function.rfind('/') + 1),
+                                        place.empty() ? "" : " ", place.substr(file)));
+    }
+    return stack;
+}
+
+std::string crash_stack_lines(const Finding& finding) {
+    std::string text = finding.stack.empty() ? "" : "  the stack, abridged:\n";
+    for (const std::string& frame : finding.stack)
+        text += fmt::format("    {}\n", printable(utf8_prefix(frame, widest_quote)));
+    return text;
+}
+
+bool has_line_numbers(const Finding& finding) {
+    return !finding.stack.empty() && finding.stack.front().contains(' ');
+}
+
 // Returns the part of a program's standard error that a report quotes: the beginning of its crash
 // report, or else its last lines. If the finding didn't end the program, it only says how many
 // lines there are.
 std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error) {
-    constexpr std::size_t widest = 200;
     constexpr std::size_t most_without_crash = 5;
     constexpr std::size_t most_quoted = 12;
     const std::vector<std::string_view> lines = lines_of(standard_error);
@@ -308,8 +355,8 @@ std::string relevant_stderr_lines(const Finding& finding, std::string_view stand
         text = fmt::format("  standard error has {} line{}, which --json and --trace keep{}\n",
                            lines.size(), lines.size() == 1 ? "" : "s", count > 0 ? ":" : "");
     for (const std::string_view line : RemainingLines(lines).subspan(first, count))
-        text += fmt::format("  | {}{}\n", printable_lines(utf8_prefix(line, widest)),
-                            line.size() > widest ? "..." : "");
+        text += fmt::format("  | {}{}\n", printable_lines(utf8_prefix(line, widest_quote)),
+                            line.size() > widest_quote ? "..." : "");
     return text;
 }
 

@@ -27,6 +27,7 @@ struct CrashReport {
     CrashPlace old_place = place;
     std::size_t line = 0;    // the first line of the text to show, counted from 0
     std::size_t length = 1;  // the number of lines, at least up to the last unindented one
+    std::vector<std::string> frames{};  // as in ww_crash; only Go's are parsed
 };
 
 // Returns the last panic, uncaught exception, failed assertion, or sanitizer's report in the text,
@@ -46,6 +47,10 @@ std::string function_in(std::string_view signature);
 // Returns true if the function belongs to a runtime, a logger, or a helper for assertions. Many
 // bugs end in the same one, such as "demo.Preconditions.checkState".
 bool is_helper(std::string_view frame);
+// Returns the frames without their places.
+std::vector<std::string> functions_in(std::vector<std::string> frames);
+// Returns Finding::stack for these frames, which are as in ww_crash.
+std::vector<std::string> abridged_stack(const std::vector<std::string>& frames);
 // Returns the first function that isn't a helper. It has no name if there is none.
 CrashPlace first_own_function(const std::vector<std::string>& frames);
 // Returns Finding::exit_path for this stack, whose top frame comes first.
@@ -64,5 +69,9 @@ bool is_adapter_kit_panic(const CrashReport& crash, const std::vector<std::strin
 
 // Returns the few lines of a run's standard error that tell most about the finding, indented.
 std::string relevant_stderr_lines(const Finding& finding, std::string_view standard_error);
+// Returns the finding's stack with a heading, indented, or "" if it has none.
+std::string crash_stack_lines(const Finding& finding);
+// Returns true if the finding's stack has line numbers. Standard error then adds little.
+bool has_line_numbers(const Finding& finding);
 
 }  // namespace whitewater::scenarios

@@ -38,8 +38,8 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // There are two sources. `reported` comes from the fields that the guest has filled in, and
     // wins if there are any. `printed` is parsed from the text, as earlier versions did, so it also
     // gives the old IDs.
-    const CrashReport reported{crash_reason(failure.kind, text),
-                               first_own_function(failure.frames)};
+    const std::vector<std::string> functions = functions_in(failure.frames);
+    const CrashReport reported{crash_reason(failure.kind, text), first_own_function(functions)};
     if (has_ended && has_fields) text.remove_prefix(text.find('\n') + 1);
     const CrashReport fallback =
         has_ended ? CrashReport{std::string(last_own_line_in(text))} : reported;
@@ -52,10 +52,11 @@ void identify_crash(Finding& finding, const raft::ConsensusFailure& failure) {
     // Python prints the line that raised, which tells two bare asserts of one function apart.
     if (crash.place.name == printed.place.name) crash.place.code = printed.place.code;
     identify(finding, crash, printed);
+    finding.stack = abridged_stack(has_fields ? failure.frames : crash.frames);
     if (failure.kind == "exit" || (failure.kind == "abort" && text.empty()))
-        finding.exit_path = exit_path_in(failure.frames);
+        finding.exit_path = exit_path_in(functions);
     // All panics of a kit share one ID. --known still takes the specific one, through `old_id`.
-    if (is_adapter_kit_panic(crash, failure.frames))
+    if (is_adapter_kit_panic(crash, functions))
         finding.old_id += " " + std::exchange(finding.id, "adapter.kit_panic");
 }
 

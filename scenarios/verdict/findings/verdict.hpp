@@ -75,6 +75,8 @@ struct Finding {
     // For a server that exits or aborts without a message: the function that does so, after its
     // caller, as in "load_log > give_up". It tells apart bugs that share the ID.
     std::string exit_path{};
+    // The most telling frames of a crash, the innermost first: "raft.(*Raft).restore raft.go:12".
+    std::vector<std::string> stack{};
 
     bool was_called(const std::string& word) const {
         return !word.empty() && (" " + old_id + " ").find(" " + word + " ") != std::string::npos;

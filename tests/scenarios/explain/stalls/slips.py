@@ -180,6 +180,35 @@ class PanicsInATick(Server):
         super().tick()
 
 
+class PanicsAfterAFault(Server):
+    ticks_left = 3
+
+    def tick(self):
+        if self.role == LEADER:
+            if "ticks_left" not in vars(self):
+                pipe.write("N", "injected fault: bad luck")
+            self.ticks_left -= 1
+            assert self.ticks_left > 0, "out of the blue"
+        super().tick()
+
+
+class PanicsLongAfterAFault(PanicsAfterAFault):
+    ticks_left = 40
+
+
+class OmitsPrevTerm(Server):
+    """Its followers also panic, so that there is something to explain."""
+
+    def answer_leader(self, peer, m):
+        assert m.commit < 2, "out of the blue"
+        super().answer_leader(peer, m)
+
+    def send_entries(self, peer):
+        write = pipe.write
+        with mock.patch("pipe.write", lambda *fields: write(*fields[:-2], 0, fields[-1])):
+            super().send_entries(peer)
+
+
 class PanicsAtRestart(Server):
     def __init__(self, start):
         assert not start.entries, "old entries"

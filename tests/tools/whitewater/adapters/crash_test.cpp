@@ -88,6 +88,19 @@ TEST(CrashOfAProgram, IsNamedByItsFields) {
     EXPECT_HAS(ended.out, "  id: exit.bug_gap_at_in_append\n");
 }
 
+TEST(CrashOfAProgram, ShowsTheLibrarysFrameBelowThoseOfTheKitAndTheAdapter) {
+    const std::string program = R"(write('F', 'gap', 'Bug', ['whitewater/sim.Decode\t/kit/a.go:1']
+    + ['main.load\t/adapter/b.go:2'] * 9
+    + ['x/raft.step\t/raft/c.go:3', 'x/raft.run\t/raft/c.go:4'])
+sys.exit(2))";
+    const auto finding =
+        nlohmann::json::parse(with_program(program, {"--json"}).out)["findings"][0];
+    std::vector<std::string> expected(5, "main.load b.go:2");
+    expected.emplace_back("raft.step c.go:3");
+    EXPECT_EQ(finding["stack"], expected);
+    EXPECT_EQ(finding["id"], "exit.bug_gap_in_decode");
+}
+
 TEST(CrashOfAProgram, InPythonIsReportedAsFields) {
     const std::string program =
         python_program("sys.path.append('" + testing::project_file("tools/guests/python") + R"(')

@@ -13,7 +13,7 @@ import (
 type Crash struct {
 	Kind    string // such as "panic"
 	Message string
-	Frames  []string // the names of functions, the innermost first
+	Frames  []string // functions, the innermost first; a tab and "file:line" may follow each
 }
 
 // CrashOf describes the panic with this value. Call it in the deferred function that has recovered
@@ -26,7 +26,8 @@ func CrashOf(value any) Crash {
 	for hasMore := true; hasMore; {
 		var frame runtime.Frame
 		frame, hasMore = frames.Next()
-		crash.Frames = append(crash.Frames, frame.Function)
+		place := fmt.Sprintf("%s\t%s:%d", frame.Function, frame.File, frame.Line)
+		crash.Frames = append(crash.Frames, place)
 		if frame.Function == "runtime.gopanic" {
 			crash.Frames = nil // the frames above it only handle the panic
 		}
@@ -43,6 +44,7 @@ func CrashOf(value any) Crash {
 // its own MarshalBinary has written.
 func beganInKit(frames []string) (hasKit bool) {
 	for _, frame := range frames {
+		frame, _, _ = strings.Cut(frame, "\t")
 		if frame == "whitewater/sim.DecodeFromLibrary" || frame == "whitewater/lab.(*End).Call" ||
 			strings.Contains(frame, ".forMarshaler.") {
 			return false

@@ -114,7 +114,8 @@ def crash(error: BaseException) -> NoReturn:
     frames = [frame for frame, _ in user_frames(error)]
     if is_adapter_mistake(error, frames):
         blame_adapter(error)
-    names = [frame.f_code.co_name for frame in frames]
+    names = [f"{frame.f_code.co_name}\t{frame.f_code.co_filename}:{line}"
+             for frame, line in user_frames(error)]
     if arose_in_kit(error, frames):
         names.insert(0, "whitewater.panic")  # tells Whitewater not to blame the library
     pipe.write(b"F", text(error), text(type(error).__qualname__), counted(map(text, names)))

@@ -17,7 +17,7 @@ inline auto fields_of(scenarios::Finding& finding) {
                     finding.event, finding.where, finding.id, finding.servers, finding.entries,
                     finding.events, finding.operations, finding.summary, finding.gravity,
                     finding.old_id, finding.facts, finding.hint, finding.subcase, finding.message,
-                    finding.exit_path);
+                    finding.exit_path, finding.stack);
 }
 
 inline auto fields_of(scenarios::ExcusedFinding& excused) {

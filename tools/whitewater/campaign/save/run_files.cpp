@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "scenarios/report/markdown/common_name.hpp"
-#include "scenarios/report/markdown/sections.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
 #include "scenarios/report/result/trace_judgement.hpp"
@@ -88,15 +87,6 @@ std::string account_of(const RunResult& result, const sim::Trace& trace,
         opening.losses = {first.summary.empty() ? first.sentence : first.summary};
     }
     return to_text(opening, 2, explanation_width());
-}
-
-// Returns the top frames of a panic in Go, whose own report begins with frames of the runtime.
-std::string short_stack(const RunResult& result) {
-    const std::string frames = top_of_go_stack(result.findings.front(), result.standard_error);
-    if (frames.empty()) return {};
-    std::string text = "  the top of the stack:\n";
-    for (const std::string_view frame : lines_of(frames)) text += "  " + printable(frame) + "\n";
-    return text;
 }
 
 }  // namespace
@@ -217,10 +207,8 @@ void RunFiles::print_failure(std::size_t scenario, const RunResult& result,
     scenarios::FailureWords words{added_name(first), ""};
     // A finding without a gravity, such as that of a vacuous run, says nothing against the Raft, so
     // there is nothing to explain.
-    if (!options_.verbose && !gravity_of(first).empty()) {
+    if (!options_.verbose && !gravity_of(first).empty())
         words.account = account_of(result, trace, explanation, options_);
-        words.stack = short_stack(result);
-    }
     print_wrapped(failure_lines(options_.scenarios[scenario], result, words, wording()));
     if (options_.explain)
         print_lines(to_text(explanation, trace, title_of_explanation(/*failed=*/true)));

@@ -27,7 +27,12 @@ func readNoField(s *server) { sim.Field[int](s, "missing") }
 
 func encodeNothing([]ww.Member) ww.Entry { return ww.Entry{Data: sim.Encode(nil)} }
 
-func restoreNothing(*server) { sim.DecodeFromLibrary(nil, new(int)) }
+// restoreNothing fails deep in the codec, when a timer has woken it.
+func restoreNothing(*server) {
+	sim.NoteFault("the snapshot is cut")
+	time.Sleep(time.Millisecond)
+	sim.DecodeFromLibrary(nil, new(struct{ State []byte }))
+}
 
 // picky is a library's type that fails in its own encoding.
 type picky struct{ panics bool }

@@ -4,7 +4,8 @@ use std::backtrace::Backtrace;
 
 use super::statics::with_persistent_statics;
 
-/// Returns the functions of the library and its adapter that are running, the innermost first.
+/// Returns the functions of the library and its adapter that are running, the innermost first. A
+/// tab and "file:line" follow each name if the backtrace has them.
 pub(crate) fn callers() -> Vec<String> {
     let backtrace = Backtrace::force_capture();
     // std caches megabytes of symbols in a static. If that were reset, each run would load them
@@ -14,11 +15,17 @@ pub(crate) fn callers() -> Vec<String> {
 
 fn callers_in(backtrace: &str) -> Vec<String> {
     const FOREIGN: [&str; 6] = ["std", "core", "alloc", "hashbrown", "__rustc", "whitewater"];
-    let frames = backtrace.lines().filter_map(|line| line.trim_start().split_once(": "));
+    let mut frames: Vec<String> = Vec::new();
+    for line in backtrace.lines().map(str::trim_start) {
+        if let (Some(place), Some(frame)) = (line.strip_prefix("at "), frames.last_mut()) {
+            frame.push('\t');
+            frame.push_str(place.rsplit_once(':').map_or(place, |(place, _column)| place));
+        } else if let Some((_number, name)) = line.split_once(": ") {
+            frames.push(plain_name(name));
+        }
+    }
+    frames.retain(|name| name.split_once("::").is_some_and(|(root, _)| !FOREIGN.contains(&root)));
     frames
-        .map(|(_number, name)| plain_name(name))
-        .filter(|name| name.split_once("::").is_some_and(|(root, _)| !FOREIGN.contains(&root)))
-        .collect()
 }
 
 /// Returns `raft::Log::append` for `<raft::Log<T> as raft::Store>::append::{{closure}}`. The parts
@@ -66,9 +73,11 @@ mod tests {
    2: <usize as core::slice::index::SliceIndex<[T]>>::index
    3: <alloc::vec::Vec<T,A> as core::ops::index::Index<I>>::index
    4: raft::Log::term
+             at /raft/src/log.rs:12:5
    5: <mine::Adapter as whitewater::Server>::step
    6: _ZN10whitewater4raft5guest5Guest4stepEv
    7: <unknown>";
-        assert_eq!(callers_in(backtrace), ["raft::Log::term", "mine::Adapter::step"]);
+        let expected = ["raft::Log::term\t/raft/src/log.rs:12", "mine::Adapter::step"];
+        assert_eq!(callers_in(backtrace), expected);
     }
 }

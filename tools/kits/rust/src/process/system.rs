@@ -147,5 +147,6 @@ fn forbid(node: &Node, action: &str, advice: &str) {
 }
 
 fn caller() -> String {
-    super::callers::callers().into_iter().next().unwrap_or_else(|| "the server".into())
+    let frames = super::callers::callers();
+    frames.first().and_then(|frame| frame.split('\t').next()).unwrap_or("the server").into()
 }

@@ -26,7 +26,7 @@ public final class Stack {
    * own, "whitewater.panic" comes before them, so the library gets no blame.
    */
   public static List<String> methods(Throwable thrown) {
-    Stream<String> names = ofUser(thrown).limit(MOST_METHODS).map(Stack::name);
+    Stream<String> names = ofUser(thrown).limit(MOST_METHODS).map(Stack::nameAndPlace);
     if (thrown instanceof StackOverflowError) {
       // The compiler decides where a recursion overflows, so name its methods in a fixed order.
       names = ofUser(thrown).skip(MOST_METHODS).map(Stack::name).distinct().sorted();
@@ -66,6 +66,14 @@ public final class Stack {
   private static Stream<StackTraceElement> ofUser(Throwable thrown) {
     return Stream.of(thrown.getStackTrace())
         .filter(frame -> !frame.getClassName().matches(JDK_OR_KIT));
+  }
+
+  /** Returns "Node.start", a tab, and "org/raft/Node.java:12", if the class has line numbers. */
+  private static String nameAndPlace(StackTraceElement frame) {
+    String type = frame.getClassName();
+    String folder = type.substring(0, type.lastIndexOf('.') + 1).replace('.', '/');
+    String place = "\t" + folder + frame.getFileName() + ":" + frame.getLineNumber();
+    return name(frame) + (frame.getLineNumber() > 0 ? place : "");
   }
 
   /** Names a lambda after the method around it, because its number changes with any edit. */
