@@ -29,12 +29,6 @@ export class Links {
     return this.rulesAt(seq).find((rule) => rule.covers(from, to)) ?? open;
   }
 
-  // Returns all faults on that link after `seq`, also those that only duplicate messages.
-  faultsOn(from: number, to: number, seq: Seq): Fault[] {
-    return this.faults.activeAt(seq).filter((fault) =>
-      coverageOf(fault, this.faults.healedNodes(fault, seq))(from, to));
-  }
-
   // Remembers the last rules, because drawing one moment asks for every link.
   private rulesAt(seq: Seq): Rule[] {
     if (this.known.seq === seq) return this.known.rules;

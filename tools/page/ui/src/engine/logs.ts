@@ -70,15 +70,6 @@ export class Logs {
     return this.operationIn(this.events.a[seq], this.events.term[seq], seq);
   }
 
-  // Returns the first event at which any server appended this entry, or 0.
-  creationOf(index: number, term: number): Seq {
-    let first = 0;
-    for (const own of this.appended)
-      for (let seq = own?.[index] ?? 0; seq !== 0; seq = this.before[seq])
-        if (this.events.term[seq] === term && (first === 0 || seq < first)) first = seq;
-    return first;
-  }
-
   // Returns the events at which a leader appended the operation. A retry adds another one.
   proposalsOf(op: number): Seq[] {
     return this.byOp.get(op) ?? [];
