@@ -8,6 +8,7 @@
 #include <memory>
 #include <vector>
 
+#include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/versions/project_copy.hpp"
@@ -51,14 +52,6 @@ std::string language_of_adapter(const Guest& guest) {
                                                                                           : "c";
 }
 
-// Quotes a script for the shell. shell_word() won't do, because it writes a line break in a form
-// that Debian's sh doesn't know.
-std::string quoted_script(const std::string& script) {
-    std::string word = "'";
-    for (const char c : script) word += c == '\'' ? R"('\'')" : std::string(1, c);
-    return word + "'";
-}
-
 // Builds the changed Raft once more, so that it counts the statements that it executes. A library's
 // builder can do that itself. Otherwise the project's `build` runs in a copy of the project, with
 // compilers that add counters, so the user's own build stays as it is. An error says why the
@@ -84,7 +77,7 @@ Result<CountingBuild> build_for_counting(const TestPlan& plan,
     const fs::path builder = installed_folder("guests") / "coverage/builder";
     const std::string script =
         fmt::format(R"({} build "$WHITEWATER_COPY" {} {})", shell_word(builder), language,
-                    quoted_script(project.build.text));
+                    scenarios::single_quoted(project.build.text));
     const auto copy = std::make_shared<ProjectCopy>(files_of(sources), sources.below, script,
                                                     ProjectCopy::Purpose::coverage);
     if (!copy->is_whole()) {  // otherwise, the cache has this build from an earlier test
