@@ -203,10 +203,6 @@ sim::Seq TraceEmitter::emit_converged() {
     return timeline_.recorder.record(record(TraceKind::converged, nobody));
 }
 
-sim::Seq TraceEmitter::emit_violation(std::string_view text) {
-    return emit_violation({}, 0, text);
-}
-
 sim::Seq TraceEmitter::emit_violation(raft::Check check, std::uint64_t ordinal,
                                       std::string_view text) {
     sim::Record event = record(TraceKind::violation, nobody);

@@ -44,8 +44,7 @@ class TraceEmitter {
     sim::Seq emit_observed(const raft::SequenceItem& item);
     void emit_traits(const raft::Configuration& first, const raft::Traits& traits);
     sim::Seq emit_converged();
-    // `ordinal` counts the violations of this check, from 1. The first form leads to no finding.
-    sim::Seq emit_violation(std::string_view text);
+    // `ordinal` counts the violations of this check, from 1.
     sim::Seq emit_violation(raft::Check check, std::uint64_t ordinal, std::string_view text);
 
   private:

@@ -53,10 +53,6 @@ class BasicProbeTable {
     }
 
     std::size_t size() const { return size_; }
-    void clear() {
-        slots_.clear();
-        size_ = 0;
-    }
 
   private:
     struct Slot {

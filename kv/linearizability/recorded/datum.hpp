@@ -57,7 +57,6 @@ struct Datum {
     bool is_nil() const { return kind == Kind::nil; }
     bool is_word() const { return kind == Kind::text || kind == Kind::name; }
     bool is_list_of(std::size_t count) const { return kind == Kind::list && items.size() == count; }
-    bool is(std::string_view name) const { return kind == Kind::name && text == name; }
 
     // Returns the value of the text or name `key` in a map. Returns nullptr if there is none, or if
     // this is not a map.

@@ -36,7 +36,6 @@ const ww_status& RecordedCall::status_from(std::size_t action) const {
 }
 
 void RecordedCall::clear() {
-    message = MessageKind::request;
     actions.clear();
     bytes.clear();
     changes.clear();

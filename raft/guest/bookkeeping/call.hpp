@@ -103,8 +103,6 @@ struct RecordedCall {
     // Forgets the call, but keeps its memory.
     void clear();
 
-    // The kind of message that caused the call; `request`: none did.
-    MessageKind message = MessageKind::request;
     std::vector<Action> actions;
     Bytes bytes;
     std::vector<Observation> changes;  // the changes that the call's saves made to the disk

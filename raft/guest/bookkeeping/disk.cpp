@@ -232,13 +232,4 @@ Entry Disk::encoded(const ww_entry& entry) {
     return {{entry.term}, kind, tagged_};
 }
 
-ww_entry Disk::entry_at(Index index) const {
-    const Entry entry = log_.at(index);
-    const std::uint32_t kind = entry.kind == EntryKind::command ? WW_COMMAND
-                               : entry.kind == EntryKind::noop  ? WW_NOOP
-                                                                : WW_CONFIGURATION;
-    return {entry.term.value, kind, load_le<std::uint32_t>(entry.command.data()),
-            bytes_of(data_of(entry))};
-}
-
 }  // namespace whitewater::raft::guest

@@ -73,8 +73,6 @@ class Disk {
     // Frees the entries that are both applied and in the snapshot.
     void compact(Index applied);
 
-    // Returns the entry as the adapter saved it. Its data is valid until the log changes.
-    ww_entry entry_at(Index index) const;
     // Returns the data that follows the tag.
     static ByteView data_of(const Entry& entry) { return entry.command.subspan(tag_size); }
 

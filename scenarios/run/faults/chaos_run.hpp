@@ -40,9 +40,6 @@ class ChaosRun {
     };
     std::vector<ClauseRecord> record() const;
 
-    // Returns every injected fault, which is enough to replay the chaos as single steps.
-    const std::vector<sim::ChaosInjector::Drawn>& drawn() const { return injector_->drawn(); }
-
   private:
     bool has_no_turn() const;
 

@@ -93,7 +93,6 @@ class StepRunner {
     std::vector<EmptyStep> empty_steps() const;
     Administrator& administrator() { return administrator_; }
     const Administrator& administrator() const { return administrator_; }
-    Selection& selection() { return selection_; }
     OperationId last_operation() const { return last_operation_; }
 
   private:

@@ -32,8 +32,6 @@ class TracePacker {
     // Returns the whole file. `head` is the content of its header.
     Bytes file(const TraceHeader& head) const;
 
-    std::uint64_t size() const { return chunks_.size(); }
-
   private:
     Bytes chunks_;
     std::vector<DirectoryEntry> directory_;  // offsets are relative to the first chunk
