@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "kv/cluster/observers/phrases.hpp"
 #include "raft/invariants/safety/names.hpp"
 #include "scenarios/explain/events/event_formatter.hpp"
 #include "scenarios/explain/events/words.hpp"
