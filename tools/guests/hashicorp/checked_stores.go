@@ -150,7 +150,9 @@ func (c checkedSnapshots) Create(version raft.SnapshotVersion, index, term uint6
 	}
 	meta := raft.SnapshotMeta{Index: index, Term: term,
 		Configuration: members, ConfigurationIndex: membersIndex}
-	return checkedSink{sink, &snapshot{SnapshotMeta: meta, store: c.memory}}, nil
+	written := &snapshot{SnapshotMeta: meta, store: c.memory}
+	c.memory.created[sink.ID()] = written
+	return checkedSink{sink, written}, nil
 }
 
 type checkedSink struct {
@@ -158,7 +160,7 @@ type checkedSink struct {
 	written *snapshot
 }
 
-func (c checkedSink) index() uint64 { return c.written.Index }
+func (c checkedSink) Cancel() error { return cmp.Or(c.written.Cancel(), c.SnapshotSink.Cancel()) }
 
 func (c checkedSink) Write(data []byte) (int, error) {
 	c.written.data = append(c.written.data, data...)
@@ -166,6 +168,10 @@ func (c checkedSink) Write(data []byte) (int, error) {
 }
 
 func (c checkedSink) Close() error {
+	if c.written.hasEnded {
+		return c.SnapshotSink.Close()
+	}
+	c.written.hasEnded = true
 	memory, change := c.written.store, ww.Save{Snapshot: c.written.describe(), KeepsLog: true}
 	change.SnapshotMembers = c.written.members()
 	if err := memory.node.Persist(change, c.SnapshotSink.Close); err != nil {

@@ -2,11 +2,7 @@
 
 package main
 
-import (
-	"github.com/hashicorp/raft"
-
-	"whitewater/sim"
-)
+import "github.com/hashicorp/raft"
 
 // forceCluster makes this server the only member, and ends the process, as an operator's tool does.
 // A usual start follows, with the fresh state machine that the library demands.
@@ -30,9 +26,8 @@ type replayMachine struct{ *machine }
 func (r replayMachine) Snapshot() (raft.FSMSnapshot, error) { return r, nil }
 
 func (r replayMachine) Persist(sink raft.SnapshotSink) error {
-	index := sink.(interface{ index() uint64 }).index()
-	_, err := sink.Write(sim.Encode(savedState{index, r.server.State(index)}))
-	return err
+	index := r.server.snapshots.created[sink.ID()].Index
+	return savedState{index, r.server.State(index)}.writeTo(sink)
 }
 
 func (r replayMachine) Release() {}

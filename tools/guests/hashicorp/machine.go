@@ -92,6 +92,14 @@ type savedState struct {
 	State []byte
 }
 
+// writeTo writes the state, and then closes or cancels the sink, as the library demands of Persist.
+func (s savedState) writeTo(sink raft.SnapshotSink) error {
+	if _, err := sink.Write(sim.Encode(s)); err != nil {
+		return errors.Join(err, sink.Cancel())
+	}
+	return sink.Close()
+}
+
 // Restore replaces the applied state by a snapshot's, unless Whitewater has already done so.
 func (m *machine) Restore(source io.ReadCloser) error {
 	data, err := io.ReadAll(source)
@@ -176,27 +184,25 @@ type frozenState struct {
 }
 
 func (f frozenState) Persist(sink raft.SnapshotSink) error {
-	m, index := f.machine, sink.(interface{ index() uint64 }).index()
-	state, ok := f.byIndex[index]
+	m, taken := f.machine, f.machine.server.snapshots.created[sink.ID()]
+	state, ok := f.byIndex[taken.Index]
 	if !ok {
 		breakPromise(m.server.Node, "a snapshot has another index than its state")
-		return errors.New("there is no state for this index")
+		return errors.Join(errors.New("there is no state for this index"), sink.Cancel())
 	}
-	f.checkMembers(sink)
+	f.checkMembers(taken)
 	if f.restores == m.restores {
-		m.persisted = index
+		m.persisted = taken.Index
 	}
 	m.delays.delay(oddsForSnapshots, longestSnapshot)
-	_, err := sink.Write(sim.Encode(savedState{index, state}))
-	return err
+	return savedState{taken.Index, state}.writeTo(sink)
 }
 
 // checkMembers checks the members that the library has given to a snapshot of the adapter's own
 // store. An entry that an earlier snapshot covers proves nothing, because the library keeps stale
 // entries when it installs one.
-func (f frozenState) checkMembers(sink raft.SnapshotSink) {
-	taken, ok := sink.(*snapshot)
-	if !ok || taken.ConfigurationIndex <= taken.store.saved {
+func (f frozenState) checkMembers(taken *snapshot) {
+	if f.machine.server.HasFiles() || taken.ConfigurationIndex <= taken.store.saved {
 		return
 	}
 	isRight := f.machine.fitsEntry(taken.ConfigurationIndex, taken.Configuration)

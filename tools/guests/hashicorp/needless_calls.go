@@ -19,9 +19,9 @@ var nonMember = serverOf(ww.Member{ID: 64, Voter: 1})
 // callNeedlessly makes a random call that the library must refuse or survive. No change passes 0 as
 // its prevIndex, so a delayed one can't take effect on a later configuration.
 func (s *server) callNeedlessly() {
-	servers, index := *serversOf(s.raft), *serversIndexOf(s.raft)
-	if len(servers) == 0 {
-		return
+	servers, index := *serversOf(s.raft), max(*serversIndexOf(s.raft), 1)
+	if len(servers) == 0 { // it waits to be added
+		servers = []raft.Server{nonMember}
 	}
 	member, leads := servers[rand.Intn(len(servers))], s.raft.State() == raft.Leader
 	isOnlyVoter := s.hasVote(s.ID) && !slices.ContainsFunc(servers, func(other raft.Server) bool {

@@ -24,16 +24,21 @@ type snapshotStore struct {
 	faults *storeErrors
 	all    []*snapshot
 	saved  uint64 // the index of the snapshot that was last written to disk
+
+	// The library may wrap a sink before it calls Persist, so the state machine finds it by its ID.
+	created map[string]*snapshot
 }
 
 type snapshot struct {
 	raft.SnapshotMeta
-	data  []byte
-	store *snapshotStore
+	data     []byte
+	store    *snapshotStore
+	hasEnded bool // the state machine closes or cancels a sink, and the library then does so again
 }
 
 func newSnapshotStore(n *sim.Node, faults *storeErrors) *snapshotStore {
 	s := &snapshotStore{node: n, faults: faults, saved: n.Snapshot.Index}
+	s.created = map[string]*snapshot{}
 	if n.Snapshot.Index != 0 {
 		restored := &snapshot{data: sim.Encode(savedState{n.Snapshot.Index, n.Snapshot.State})}
 		must(decode(n.Snapshot.Metadata, &restored.SnapshotMeta))
@@ -47,9 +52,10 @@ func (s *snapshotStore) Create(version raft.SnapshotVersion, index, term uint64,
 	if err := s.faults.oneIn(oddsForOthers); err != nil {
 		return nil, err
 	}
-	return &snapshot{store: s, SnapshotMeta: raft.SnapshotMeta{Version: version,
-		ID: fmt.Sprint(term, "-", index), Index: index, Term: term,
-		Configuration: members, ConfigurationIndex: membersIndex}}, nil
+	id := fmt.Sprint(term, "-", index)
+	s.created[id] = &snapshot{store: s, SnapshotMeta: raft.SnapshotMeta{Version: version, ID: id,
+		Index: index, Term: term, Configuration: members, ConfigurationIndex: membersIndex}}
+	return s.created[id], nil
 }
 
 func (s *snapshotStore) List() (list []*raft.SnapshotMeta, _ error) {
@@ -74,9 +80,12 @@ func (s *snapshotStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, erro
 	return nil, nil, fmt.Errorf("there is no snapshot %s", id)
 }
 
-func (k *snapshot) ID() string    { return k.SnapshotMeta.ID }
-func (k *snapshot) index() uint64 { return k.Index }
-func (k *snapshot) Cancel() error { return nil }
+func (k *snapshot) ID() string { return k.SnapshotMeta.ID }
+
+func (k *snapshot) Cancel() error {
+	k.hasEnded = true
+	return nil
+}
 
 func (k *snapshot) Write(data []byte) (int, error) {
 	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
@@ -99,6 +108,10 @@ func (k *snapshot) ReadFrom(source io.Reader) (int64, error) {
 // Close saves the snapshot. It leaves the log as it is, because the library compacts that in a
 // separate write.
 func (k *snapshot) Close() error {
+	if k.hasEnded {
+		return nil
+	}
+	k.hasEnded = true
 	if err := k.store.faults.oneIn(oddsForOthers); err != nil {
 		return err
 	}

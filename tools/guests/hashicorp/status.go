@@ -78,20 +78,17 @@ type roster struct {
 	matches []uint64    // the match index of each
 }
 
-// follow updates the roster if the configuration has changed. Comparing the slices' addresses is
-// enough, because the library makes a new slice for each change.
+// follow updates the roster if the configuration has changed. It keeps a copy, because the library
+// is free to change its own slice in place.
 func (r *roster) follow(servers []raft.Server) {
-	if len(servers) != len(r.servers) || len(servers) > 0 && &servers[0] != &r.servers[0] {
-		r.replace(servers)
+	if slices.Equal(servers, r.servers) {
+		return
 	}
-}
-
-func (r *roster) replace(servers []raft.Server) {
 	known := map[raft.ServerID]uint64{}
 	for i, member := range r.servers {
 		known[member.ID] = r.matches[i]
 	}
-	*r = roster{servers: servers}
+	*r = roster{servers: slices.Clone(servers)}
 	for _, member := range servers {
 		r.members = append(r.members, memberOf(member))
 		r.matches = append(r.matches, known[member.ID])
