@@ -39,13 +39,13 @@ pub async fn leave_joint(raft: &Raft) {
     }
 }
 
-/// Gives one of the members a new address.
+/// Gives one of the members a new address. A server that knows no members names itself.
 pub async fn readdress(raft: &Raft, random: u64) {
     let current = raft.metrics().borrow_watched().membership_config.clone();
     let members = listed(current.membership());
-    if let Some(chosen) = (random as usize).checked_rem(members.len()) {
-        propose(raft, &current, Edit::SetNodes([(members[chosen].id, random % 1000)].into())).await;
-    }
+    let chosen = (random as usize).checked_rem(members.len());
+    let id = chosen.map_or(*raft.node_id(), |position| members[position].id);
+    propose(raft, &current, Edit::SetNodes([(id, random % 1000)].into())).await;
 }
 
 /// Proposes the edit unless the members have changed since `base`. On top of a joint configuration,
