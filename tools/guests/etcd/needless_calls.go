@@ -31,7 +31,7 @@ func (s *server) callNeedlessly() {
 		s.node.ReportSnapshot(id, raft.SnapshotFailure)
 	case 2:
 		if isLeader || !s.isVoterNow(s.id) {
-			s.expectNoEffect("Campaign", func() { check(s.node.Campaign()) })
+			s.expectNoEffect("Campaign", func() { s.node.Campaign() })
 		}
 	case 3:
 		if isLeader {

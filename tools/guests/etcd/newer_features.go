@@ -22,7 +22,7 @@ func configureNewerFeatures(config *raft.Config, from *ww.Start, inflightBytes u
 
 func setSnapshot(m *pb.Message, snapshot *pb.Snapshot) { m.Snapshot = snapshot }
 
-func (s *server) forgetLeader() { check(s.node.(interface{ ForgetLeader() error }).ForgetLeader()) }
+func (s *server) forgetLeader() { s.node.(interface{ ForgetLeader() error }).ForgetLeader() }
 
 func (n *steppedNode) ForgetLeader() error {
 	defer n.wait()

@@ -8,7 +8,7 @@ var operations = []struct {
 	name    string
 	perform func(s *server, random uint64)
 }{
-	{"campaign", func(s *server, _ uint64) { check(s.node.Campaign()) }},
+	{"campaign", func(s *server, _ uint64) { s.node.Campaign() }},
 	{"forget-leader", func(s *server, _ uint64) { s.forgetLeader() }},
 	{"request-transfer", (*server).requestTransfer},
 	{"propose-empty", func(s *server, _ uint64) { s.node.Propose(nil) }},

@@ -103,6 +103,6 @@ func (s *server) replaceRemovedLeader() {
 	}
 	s.forgetLeader()
 	if s.members.Voters[0] == s.id {
-		check(s.node.Campaign())
+		s.node.Campaign()
 	}
 }

@@ -45,18 +45,18 @@ func (s *server) proposeBatch() {
 // read starts a ReadIndex. The library demands a context that is unique in the cluster, so that
 // holds the read's ID, the incarnation, and the server's ID.
 func (s *server) read(id uint64) {
-	// Without a leader, the library would silently drop the read. The latest Ready can't tell:
-	// while that is being saved, a timeout or ForgetLeader may have taken the leader away.
-	if *s.inner.lead == raft.None {
-		s.Refuse(id, 0)
-		return
-	}
 	context := make([]byte, 24)
 	binary.LittleEndian.PutUint64(context, id)
 	binary.LittleEndian.PutUint64(context[8:], s.incarnation)
 	binary.LittleEndian.PutUint64(context[16:], s.id)
+	hadReady := s.node.HasReady()
 	s.node.ReadIndex(context)
-	if s.retriesReads {
+	// Without a leader, the library silently drops the read. The latest Ready can't tell: while
+	// that is being saved, a timeout or ForgetLeader may have taken the leader away. If the library
+	// has reacted all the same, the checks must see its answer.
+	if *s.inner.lead == raft.None && s.node.HasReady() == hadReady {
+		s.Refuse(id, 0)
+	} else if s.retriesReads {
 		s.retries = append(s.retries, retry{context, s.now + s.heartbeat})
 	}
 }

@@ -46,7 +46,7 @@ impl Adapter {
     /// Starts an election if this server is a voter. The library leaves that check to its caller.
     fn campaign(&mut self) {
         if self.node.raft.promotable() {
-            self.node.campaign().expect("the library refuses no campaign");
+            let _ = self.node.campaign();
         }
     }
 

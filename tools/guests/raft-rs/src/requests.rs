@@ -48,16 +48,14 @@ impl Adapter {
     }
 
     /// Asks the library for a read index. The library silently drops the read if there is no
-    /// leader, or if this leader hasn't committed in its term. As in TiKV, a leader finds that out
+    /// leader, or if this leader hasn't committed in its term. As in TiKV, a server finds that out
     /// by counting the library's reads.
     pub fn read(&mut self, id: RequestId) {
-        if self.leader().is_none() {
-            return whitewater::refuse(id, None);
-        }
         let before = self.count_reads();
         self.node.read_index(self.context(id));
-        if self.leads() && self.count_reads() == before {
-            let is_early = !self.node.raft.commit_to_current_term();
+        let is_forwarded = !self.leads() && self.leader().is_some();
+        if !is_forwarded && self.count_reads() == before {
+            let is_early = !self.leads() || !self.node.raft.commit_to_current_term();
             require(is_early, "a leader drops a read after it has committed in its term");
             whitewater::refuse(id, self.leader());
         } else {
