@@ -19,6 +19,7 @@ final class Controller implements RaftClient.Listener<byte[]> {
   private final boolean appliesAtOnce;
   private final Queue<Runnable> callbacks = new ArrayDeque<>();
   private OffsetAndEpoch applied;
+  private int resignedEpoch;
 
   Controller(Host host, RaftClient<byte[]> client) {
     this.host = host;
@@ -37,23 +38,24 @@ final class Controller implements RaftClient.Listener<byte[]> {
    */
   void propose(long id, byte[] command) {
     LeaderAndEpoch leader = client.leaderAndEpoch();
-    if (!leader.isLeader(host.start().id())) {
-      host.refuse(id, leader.leaderId().orElse(0));
-      return;
-    }
     try {
       client.prepareAppend(leader.epoch(), List.of(command));
-    } catch (NotLeaderException resigned) {
-      host.refuse(id, 0);
+    } catch (NotLeaderException refusal) {
+      host.log(refusal.getMessage());
+      host.refuse(id, leader.isLeader(host.start().id()) ? 0 : leader.leaderId().orElse(0));
       return;
     }
     client.schedulePreparedAppend();
   }
 
+  /** Resigns. A former leader repeats its last resignation, which the client must ignore. */
   void resign() {
     LeaderAndEpoch leader = client.leaderAndEpoch();
     if (leader.isLeader(host.start().id())) {
-      client.resign(leader.epoch());
+      resignedEpoch = leader.epoch();
+    }
+    if (resignedEpoch != 0) {
+      client.resign(resignedEpoch);
     }
   }
 
