@@ -86,10 +86,6 @@ bool has_stopped_itself(const RecordedRun& run) {
     return first.verdict == Verdict::safety && !raft::check_named(first.name);
 }
 
-bool has_stopped_unexplained(const RecordedRun& run) {
-    return has_stopped_itself(run) && run.explanation.gist.empty();
-}
-
 bool is_last_call_to_blame(const RecordedRun& run) {
     if (!has_stopped_itself(run)) return false;
     return !run.explanation.is_decision ||

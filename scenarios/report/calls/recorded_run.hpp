@@ -43,8 +43,6 @@ std::set<sim::Seq> faults_of_elect(const sim::Trace& trace);
 
 // Returns whether the Raft under test ended the run itself: it crashed, hung, or gave up.
 bool has_stopped_itself(const RecordedRun& run);
-// Returns true if the Raft ended the run itself, and the explanation names no input that led to it.
-bool has_stopped_unexplained(const RecordedRun& run);
 // Returns true if the Raft ended the run itself, and the explanation finds no wrong decision before
 // the run's last instant. The fatal call may have left no event.
 bool is_last_call_to_blame(const RecordedRun& run);

@@ -75,7 +75,8 @@ std::size_t word_count(std::string_view text) {
 
 const kv::Sentence* sentence_of_cause(const RecordedRun& run) {
     const kv::Sentence* best = nullptr;
-    if (has_stopped_unexplained(run) || run.explanation.evidence.empty()) return best;
+    const bool is_unexplained = has_stopped_itself(run) && run.explanation.gist.empty();
+    if (is_unexplained || run.explanation.evidence.empty()) return best;
     for (const kv::Sentence& sentence : run.explanation.sentences) {
         const auto mention =
             std::find(sentence.events.begin(), sentence.events.end(), run.explanation.cause);
