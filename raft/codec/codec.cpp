@@ -62,11 +62,13 @@ Tag tag_of(const RequestVoteReply& m) {
     return m.answer == VoteAnswer::granted ? Tag::pre_vote_granted : Tag::pre_vote_refused;
 }
 
-// Returns the checksum of a message. The tag is the seed instead of a part of the input, so that
-// the checksum reads the words just as they were written. A load that covers two recent stores has
-// to wait for both.
+// Returns the checksum of a message. The tag is no part of the input, so that the checksum reads
+// the words just as they were written. A load that covers two recent stores has to wait for both.
+//
+// Nor is it the seed, because similar seeds can give a single small word the same hash. One flipped
+// bit would then turn a granted pre-vote for term 1 into a TimeoutNow (Codec.RejectsAnotherTag).
 std::uint32_t checksum_of(Tag tag, ByteView fields) {
-    return checksum(fields, static_cast<std::uint64_t>(tag));
+    return checksum(fields) + static_cast<std::uint32_t>(tag);
 }
 
 // Appends one message: makes room, takes the fields, and adds the checksum at the end.

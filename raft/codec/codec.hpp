@@ -8,7 +8,7 @@
 
 namespace whitewater::raft {
 
-// The format: checksum u32 (of the fields, with the tag as its seed), tag u32, and the message's
+// The format: checksum u32 (of the fields, plus the tag), tag u32, and the message's
 // fields in the order of raft/core/message.hpp. Terms, indexes, and rounds are u64. The tag stands
 // for the type and its enumerators (vote or pre-vote, granted or refused, the outcome).
 // AppendEntries ends with the number of entries as u64 and the entries in the format of

@@ -35,12 +35,12 @@ void check_client_traffic(ByteView bytes) {
     }
 }
 
-// Returns the packet with a valid checksum, whose seed is the tag (raft/codec/codec.hpp).
+// Returns the packet with a valid checksum, which includes the tag (raft/codec/codec.hpp).
 Bytes with_valid_checksum(ByteView packet) {
     Bytes bytes(packet.begin(), packet.end());
     if (bytes.size() < 8) return bytes;
     const std::uint32_t tag = load_le<std::uint32_t>(bytes.data() + 4);
-    store_le(checksum(ByteView(bytes).subspan(8), tag), bytes.data());
+    store_le(checksum(ByteView(bytes).subspan(8)) + tag, bytes.data());
     return bytes;
 }
 

@@ -85,7 +85,7 @@ void encode(const Message& message, Bytes& out) {
 void seal(Bytes& bytes) {
     if (bytes.size() < 8) return;
     const std::uint32_t sum =
-        checksum(ByteView(bytes).subspan(8), load_le<std::uint32_t>(bytes.data() + 4));
+        checksum(ByteView(bytes).subspan(8)) + load_le<std::uint32_t>(bytes.data() + 4);
     store_le(sum, bytes.data());
 }
 
@@ -106,6 +106,16 @@ RC_GTEST_PROP(Codec, RejectsEveryFlippedBit, ()) {
     const auto at = *rc::gen::inRange<std::size_t>(0, bytes.size());
     bytes[at] = static_cast<std::uint8_t>(bytes[at] ^ (1 << *rc::gen::inRange(0, 8)));
     RC_ASSERT(!decode(bytes).has_value());
+}
+
+TEST(Codec, RejectsAnotherTag) {
+    for (std::uint64_t term = 0; term < 64; ++term) {
+        Bytes bytes;
+        raft::encode(RequestVoteReply{VoteKind::pre_vote, Term{term}, VoteAnswer::granted}, bytes);
+        const std::uint8_t own = bytes[4];
+        for (bytes[4] = 0; bytes[4] < 32; ++bytes[4])
+            EXPECT_EQ(decode(bytes).has_value(), bytes[4] == own) << "term " << term;
+    }
 }
 
 RC_GTEST_PROP(Codec, RejectsMissingAndTrailingBytesWithAValidChecksum, ()) {
