@@ -59,6 +59,8 @@ void on_own_vote(Model& model, const TrackedEvent& event) {
     if (cause != nullptr && cause->kind == MessageKind::timeout_now &&
         cause->term == server.term_before)
         candidacy.transfer_term = server.term;
+    if (!model.raft.pre_vote && !candidacy.is_pre_vote)
+        model.count_done("ignored_pre_vote", server);
     // After a pre-vote, this attempt was already judged when the pre-vote began.
     if (!candidacy.is_pre_vote) on_campaign_begun(model, server);
     candidacy.is_pre_vote = false;
@@ -127,8 +129,8 @@ void watch_candidates(Model& model, const TrackedEvent& event) {
         return on_own_vote(model, event);
     if (!event.is(Trigger::sends) || event.message->kind != MessageKind::pre_vote) return;
     if (server.candidacy.began == model.now()) return;
-    if (model.has(Feature::no_pre_vote))
-        model.count_case("ignored_pre_vote", server, {.is_neglected = !model.raft.pre_vote});
+    if (!model.raft.pre_vote && model.has(Feature::no_pre_vote))
+        model.count_neglected("ignored_pre_vote", server);
     on_campaign_begun(model, server);
     server.candidacy.is_pre_vote = true;
 }

@@ -151,8 +151,14 @@ TEST(LivenessPhase, StopsARemovedServerIfTheRaftLacksPreVoteDespiteTheScenario) 
         settings.pre_vote = raft::Switch::off;
         return kv::our_raft(settings);
     };
-    const RunResult result = play("nodes 3\nwait 1s\nisolate n3\nremove n3\nwait 3s\n", options);
-    EXPECT_EQ(first_id(result), "recovery.removed_server");
+    const std::string text = "nodes 3\nwait 1s\nisolate n3\nremove n3\nwait 3s\n";
+    EXPECT_EQ(play(text, options).findings.at(0).name, "pre_vote_first");
+    options.known = {"pre_vote_first"};
+    const RunResult result = play(text, options);
+    EXPECT_EQ(result.verdict, Verdict::passed);
+    EXPECT_TRUE(std::any_of(
+        result.exemptions.begin(), result.exemptions.end(),
+        [](const Exemption& exemption) { return exemption.id == "recovery.removed_server"; }));
 }
 
 // Only n1 has the promotion of n4.

@@ -69,7 +69,7 @@ TEST(Evidence, OfOneServerIsNeededForTheOthers) {
     harness.count_vote(n1, n2);
     harness.role(n1, Role::leader);
     EXPECT_EQ(harness.broken(), "");
-    ASSERT_EQ(harness.safety.skipped().size(), 4U);
+    ASSERT_EQ(harness.safety.skipped().size(), 5U);
     EXPECT_EQ(harness.safety.skipped()[2], (SkippedCheck{Check::counts_votes_sent, {votes_sent}}));
 }
 
@@ -148,7 +148,7 @@ TEST(Evidence, OfStatesIsNeededToBlameTheStateForALostWrite) {
 
 TEST(Evidence, IsNamedInTheDescription) {
     EXPECT_EQ(describe(checks_skipped_without({votes_received, recovery})),
-              "checked: 35 of 37; not checked: counts_votes_sent (counted votes are unknown), "
+              "checked: 36 of 38; not checked: counts_votes_sent (counted votes are unknown), "
               "durable_state_recovered (Whitewater kept the disk)");
     EXPECT_EQ(reason_for({Check::apply_within_commit, {commits, states}}),
               "commit indexes are unknown, applied entries are unknown");

@@ -88,7 +88,7 @@ TEST(SnapshotMembers, AreNamedAsSkippedIfAnAdapterOmitsThem) {
         Growing cluster;
         cluster.save(n3, 3, {}, kind);
         EXPECT_EQ(describe(cluster.safety.skipped()),
-                  "checked: 36 of 37; not checked: snapshot_members (the members in snapshots are "
+                  "checked: 37 of 38; not checked: snapshot_members (the members in snapshots are "
                   "unknown)");
     }
 }

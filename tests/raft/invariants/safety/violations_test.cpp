@@ -309,8 +309,9 @@ TEST(Violations, ReadAsInTheTranscript) {
     add_durability(violations);
     // exactly_once and linearizability are checked elsewhere. membership_test.cpp has four,
     // designs_test.cpp three, leadership_test.cpp two, own_state_test.cpp one,
-    // committed_configuration_test.cpp one, and snapshot_members_test.cpp one.
-    EXPECT_EQ(violations.checks.size(), check_count - 14);
+    // committed_configuration_test.cpp one, snapshot_members_test.cpp one, and pre_votes_test.cpp
+    // one.
+    EXPECT_EQ(violations.checks.size(), check_count - 15);
     testing::expect_transcript("tests/raft/transcripts/violations.txt", violations.text);
 }
 

@@ -46,7 +46,7 @@ TEST(ServerLogFiles, AreCheckedTogether) {
     EXPECT_EQ(good.code, 0) << good.err;
     EXPECT_EQ(good.out.find("passed  " + one + ", " + two + ": 2 servers, 2 events\n"), 0U);
     const std::string coverage =
-        "\n  checked: 1 of 37; not checked: election_safety (roles are unknown), ";
+        "\n  checked: 1 of 38; not checked: election_safety (roles are unknown), ";
     EXPECT_NE(good.out.find(coverage), std::string::npos) << good.out;
     EXPECT_EQ(result_of(check_command, {one, two, file_of("3", wrong)}).code, 1);
 }
@@ -80,7 +80,7 @@ TEST(ServerLogFiles, HaveAResultInJson) {
     EXPECT_EQ(line["verdict"], "safety");
     EXPECT_EQ(line["exit"], 1);
     EXPECT_EQ(line["findings"][0]["name"], "log_matching");
-    EXPECT_EQ(line["not_checked"].size(), 36U);
+    EXPECT_EQ(line["not_checked"].size(), 37U);
 }
 
 TEST(ServerLogFiles, AreVacuousIfNoPropertyCanBeChecked) {

@@ -197,7 +197,7 @@ TEST(ServerLogs, OfACorrectRaftShowNoViolation) {
         for (std::size_t i = 0; i < raft::check_count; ++i)
             comparisons[i] += verdict.comparisons[i];
     }
-    EXPECT_EQ(std::count(comparisons.begin(), comparisons.end(), 0U), 27);
+    EXPECT_EQ(std::count(comparisons.begin(), comparisons.end(), 0U), 28);
 }
 
 TEST(ServerLogs, OfABrokenRaftShowWhatIsWrong) {
