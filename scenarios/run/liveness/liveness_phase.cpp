@@ -312,10 +312,16 @@ NodeSet LivenessPhase::lagging_behind(NodeId leader) const {
     return lagging;
 }
 
+// The last step asks to add n4, and all present members have the leader's log. n4 counts only once
+// the leader uses that change, which may be when it has applied it. So this waits for the leader's
+// own work, although idle_failure() doesn't demand it.
 bool LivenessPhase::is_replicated() {
     limit_.watch_progress();
     const std::optional<NodeId> leader = cluster_.leader(cluster_.servers());
-    return leader && lagging_behind(*leader).is_empty();
+    if (!leader || !lagging_behind(*leader).is_empty()) return false;
+    const kv::ServerView& view = cluster_.view(*leader);
+    return cluster_.has_idle_leader() ||
+           (administrator_.open_requests() == 0 && view.applied == view.last);
 }
 
 std::optional<Finding> LivenessPhase::idle_failure() const {
@@ -327,11 +333,11 @@ std::optional<Finding> LivenessPhase::idle_failure() const {
         leader ? fmt::format("the leader {} had not replicated its entry {} to {}",
                              name_of(*leader), cluster_.view(*leader).last.value, list_of(lagging))
                : "the cluster had not elected a leader";
-    Finding finding = make_finding(
-        Verdict::liveness, "recovery.idle_stall",
-        fmt::format("{}, but by {} {}. The cluster recovered only after a client wrote: {}",
-                    healing_words(began_, cluster_), to_text(deadline()), problem,
-                    describe(cluster_)));
+    Finding finding =
+        make_finding(Verdict::liveness, "recovery.idle_stall",
+                     fmt::format("{}, but by {} {}, and it did so only after a client wrote: {}",
+                                 healing_words(began_, cluster_), to_text(deadline()), problem,
+                                 describe(cluster_)));
     for (const NodeId id : lagging) finding.servers.push_back(id);
     finding.facts = facts_of_stall(cluster_) | facts_of_elections();
     return found_now(std::move(finding), cluster_.world());

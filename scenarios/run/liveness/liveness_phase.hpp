@@ -39,7 +39,7 @@ class LivenessPhase {
     void start_clients();
 
     // These two are for `liveness idle`, before start_clients().
-    // Returns true once there is a leader, and its members have its whole log.
+    // Returns true once a leader's members have its whole log, and no change of them is under way.
     bool is_replicated();
     // Returns a finding that says who lacks what. Call it at the deadline.
     std::optional<Finding> idle_failure() const;

@@ -67,6 +67,20 @@ TEST(IdleRecovery, ShowsAStallThatTheFinalWriteWouldEnd) {
     EXPECT_EQ(outcomes_of("liveness idle\n" + bug + steps), Ids{"recovery.idle_stall"});
 }
 
+TEST(IdleRecovery, WaitsForAMemberThatIsStillToBeAdded) {
+    const std::string steps =
+        "nodes 3\nspares 1\nliveness idle\nelect n1\nc1 put x 1 -> ok\n"
+        "await converged within 1s\nadd n4 as learner\n";
+    RunOptions options;
+    raft::Index log_of_n4_at_write;
+    options.watch = [&](const kv::Cluster& cluster) {
+        if (cluster.operations().history().size() == 1)
+            log_of_n4_at_write = cluster.view(node(4)).last;
+    };
+    EXPECT_EQ(run(parse(steps, "test").value(), options).verdict, Verdict::passed);
+    EXPECT_EQ(log_of_n4_at_write, raft::Index{3});
+}
+
 TEST(IdleRecovery, LeavesAStallThatWritesDontEndItsID) {
     const std::string steps =
         "nodes 3\nmutation pre_candidate_never_stands\nelect n1\nwait 1s\nisolate n2 for 500ms\n"
