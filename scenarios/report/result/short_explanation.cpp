@@ -54,6 +54,18 @@ std::vector<std::string> log_at_cause(const kv::Explanation& story) {
     return lines;
 }
 
+// An adapter's process holds all servers, so its exit names none. But it was calling the server
+// whose timer has just fired.
+std::string failed_server(const kv::Explanation& story, const sim::Trace& trace) {
+    if (story.cause == 0 || !has_stopped_unexplained(story, trace)) return {};
+    if (!trace.findings.front().servers.empty()) return {};
+    const sim::Record& last = trace.records[story.cause - 1];
+    const bool is_in_call =
+        last.time == trace.findings.front().at &&
+        (last.kind == sim::Kind::timer_fired || last.kind == sim::Kind::sync_done);
+    return is_in_call ? fmt::format("This happened on {}.", name_of(last.node)) : "";
+}
+
 // An early vote request sets the verdict of a run whose loss is a stale read. If the read doesn't
 // depend on it, this returns a sentence about that request; otherwise an empty string.
 std::string unlinked_verdict(const std::vector<Finding>& findings, const kv::Explanation& story) {
@@ -106,7 +118,8 @@ ShortExplanation short_explanation(const std::vector<Finding>& findings, const s
         explanation.cause += remarks_after_gist(*finding, story);
         if (!finding->hint.empty()) explanation.hints.push_back(finding->hint);
     }
-    for (const std::string& more : {story.unusual, unlinked_verdict(findings, story)})
+    for (const std::string& more :
+         {failed_server(story, trace), story.unusual, unlinked_verdict(findings, story)})
         if (!more.empty()) explanation.cause += (explanation.cause.empty() ? "" : " ") + more;
     explanation.heading = story.gist.empty() ? "the evidence" : heading_of(story);
     explanation.events = events_of(story, trace);
