@@ -51,9 +51,9 @@ std::optional<MessageContent> content_of(const ww_message& message) {
     if (kind == MessageKind::install_snapshot || kind == MessageKind::install_snapshot_reply)
         return (content.offset | content.end | content.size) != 0 ? std::optional(content)
                                                                   : std::nullopt;
-    // Half of a candidate's last entry would make its log seem shorter than it is.
+    // Without the term of a candidate's last entry, its log would seem worse than it is.
     if (kind == MessageKind::request_vote || kind == MessageKind::pre_vote)
-        return message.last_term != 0 && message.index != 0 ? std::optional(content) : std::nullopt;
+        return message.last_term != 0 ? std::optional(content) : std::nullopt;
     const bool is_told = is_reply(kind)
                              ? message.accepted != WW_NOT_TOLD
                              : (message.last_term | message.prev_index | message.commit_index) != 0;
