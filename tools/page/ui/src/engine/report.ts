@@ -11,6 +11,7 @@ export interface Finding {
   name: string;
   id: string;
   severity: 'property' | 'rule' | ''; // '': not a violation
+  gravity?: 'harm' | 'hazard' | 'advice' | null;
   title: string;
   sentence: string;
   summary: string; // the sentence without its details

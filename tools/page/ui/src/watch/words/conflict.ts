@@ -6,11 +6,12 @@ import { explanationRow } from '../../panels/explanation.js';
 import type { Caption, Conflict, StepRow } from '../../stage/facts.js';
 import { caption } from './priorities.js';
 
-// Returns the first violated property or, if only rules were broken, the first of them. Returns
-// undefined if the run violated nothing.
+// Returns the first violated property or, if only rules were broken, the first of them. Advice
+// comes last. Returns undefined if the run violated nothing.
 export function conflictOf(run: Run, report: Report): Conflict | undefined {
   const all = violationsOf(run, report);
-  const first = all.find(({ severity }) => severity === 'property') ?? all[0];
+  const first = all.find(({ severity }) => severity === 'property') ??
+    all.find(({ gravity }) => gravity === 'hazard') ?? all[0];
   if (!first) return undefined;
   const time = run.trace.events.time[first.event];
   const [title, detail] = wordsOf(first);
