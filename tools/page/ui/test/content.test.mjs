@@ -91,6 +91,7 @@ const harms = {
   'forgotten commits': /^monotonic_commit/, 'term goes back': /^monotonic_term/,
   'wrong acknowledgement': /sent.other_entries/, 'false promise': /sent.acknowledgement/,
   'outdated read index': /stale_index/, 'lease of a replaced leader': /^exclusive_lease/,
+  'raised term': /^pre_vote_first/,
 };
 
 test('each bug fails as the museum says, and the same run passes without it', () => {

@@ -34,6 +34,12 @@ function resultWithout(text, line, failure, options) {
   lines[line - 1] = /^\s*(partition|bridge)/.test(lines[line - 1]) ? 'bridge all just in case' : '';
   for (;;) {
     const { stdout, stderr } = call('run', saved(lines.join('\n')), '--json', ...options);
+    // A step can't run without the name that a replaced one would have bound.
+    const orphan = /:(\d+):\d+: no node called/.exec(stderr);
+    if (orphan) {
+      lines[orphan[1] - 1] = '';
+      continue;
+    }
     assert.ok(stdout, stderr);
     const result = JSON.parse(stdout.split('\n')[0]);
     const idle = result.findings.find(({ name, line: number }) =>
