@@ -34,17 +34,19 @@ function resultWithout(text, line, failure, options) {
   lines[line - 1] = /^\s*(partition|bridge)/.test(lines[line - 1]) ? 'bridge all just in case' : '';
   for (;;) {
     const { stdout, stderr } = call('run', saved(lines.join('\n')), '--json', ...options);
-    // A step can't run without the name that a replaced one would have bound.
-    const orphan = /:(\d+):\d+: no node called/.exec(stderr);
+    // The name that a replaced step would have bound selects nobody.
+    const [, orphan, unbound] = /:(\d+):\d+: no node called '(\w+)'/.exec(stderr) ?? [];
     if (orphan) {
-      lines[orphan[1] - 1] = '';
+      const excepted = new RegExp(`(except \\w.*) ${unbound}\\b`).exec(lines[orphan - 1]);
+      lines[orphan - 1] = excepted ? lines[orphan - 1].replace(excepted[0], excepted[1]) : '';
       continue;
     }
     assert.ok(stdout, stderr);
     const result = JSON.parse(stdout.split('\n')[0]);
     const idle = result.findings.find(({ name, line: number }) =>
       name === 'selector' && /^\s*(restart|resume|heal)(?!.*just in case)/.test(lines[number - 1]));
-    const step = result.findings.find(({ name, line: number }) => number && !/^(expect|always|never)$/.test(name));
+    const step = result.findings.find(({ line: number }) =>
+      number && !/^\s*(expect|always|never|ideally)\b/.test(lines[number - 1]));
     if (idle) {
       lines[idle.line - 1] = lines[idle.line - 1].replace(/\s*(#.*)?$/, ' just in case');
     } else if (step && result.verdict !== 'vacuous' && precedes(text, step.line, failure, options)) {
