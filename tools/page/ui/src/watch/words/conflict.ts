@@ -6,12 +6,13 @@ import { explanationRow } from '../../panels/explanation.js';
 import type { Caption, Conflict, StepRow } from '../../stage/facts.js';
 import { caption } from './priorities.js';
 
-// Returns the first violated property or, if only rules were broken, the first of them. Advice
-// comes last. Returns undefined if the run violated nothing.
+// Returns the first violated property or, if only rules were broken, the first of them. A rule
+// that only gets advice comes last. Returns undefined if the run violated nothing.
 export function conflictOf(run: Run, report: Report): Conflict | undefined {
   const all = violationsOf(run, report);
+  const hazards = new Set(all.filter(({ gravity }) => gravity === 'hazard').map(({ id }) => id));
   const first = all.find(({ severity }) => severity === 'property') ??
-    all.find(({ gravity }) => gravity === 'hazard') ?? all[0];
+    all.find(({ id }) => hazards.has(id)) ?? all[0];
   if (!first) return undefined;
   const time = run.trace.events.time[first.event];
   const [title, detail] = wordsOf(first);
