@@ -3,7 +3,7 @@
 # A project that includes this one, with FetchContent or add_subdirectory(), builds only the targets
 # that it uses, without our tests and warnings. It needs Boost only for the program.
 cmake_minimum_required(VERSION 4.4)
-project(whitewater VERSION 0.7.0 LANGUAGES CXX)
+project(whitewater VERSION 0.8.0 LANGUAGES CXX)
 
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
