@@ -13,6 +13,7 @@
 #include "tools/whitewater/campaign/runs/records.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/file_calls.hpp"
+#include "tools/whitewater/support/output/file_writer.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/outputs.hpp"
 
@@ -134,6 +135,7 @@ std::vector<Diagnostic> CampaignFolder::foreign_file_errors() const {
 // Workers don't inherit this kind of lock, so it ends with the main process.
 std::optional<int> CampaignFolder::lock() {
     if (const auto errors = foreign_file_errors(); !errors.empty()) return report_errors(errors);
+    const bool was_used = has(".lock");
     std::error_code problem;
     fs::create_directories(path_, problem);
     if (problem == std::errc::not_a_directory || problem == std::errc::invalid_argument)
@@ -147,6 +149,7 @@ std::optional<int> CampaignFolder::lock() {
     // Some network file systems have no locks. That must not stop a campaign.
     if (::lockf(lock_, F_TLOCK, 0) != 0 && (errno == EACCES || errno == EAGAIN))
         return report_errors({about(path_, "another search is running in this folder")});
+    if (was_used) remove_abandoned_files(path_);
     return std::nullopt;
 }
 

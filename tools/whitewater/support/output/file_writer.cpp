@@ -56,6 +56,20 @@ std::string folder_of(const std::string& file) {
 
 }  // namespace
 
+void remove_abandoned_files(const std::filesystem::path& folder) {
+    constexpr std::string_view opening = ".whitewater-";
+    std::error_code ignored;
+    for (std::filesystem::recursive_directory_iterator file(folder, ignored), end; file != end;
+         file.increment(ignored)) {
+        const std::string name = file->path().filename();
+        if (!name.starts_with(opening) || !name.ends_with(".tmp")) continue;
+        pid_t writer = 0;
+        std::from_chars(name.data() + opening.size(), name.data() + name.size(), writer);
+        if (writer > 0 && ::kill(writer, 0) != 0 && errno == ESRCH)
+            std::filesystem::remove(*file, ignored);
+    }
+}
+
 FileWriter::FileWriter(std::string name) : name_(std::move(name)) {
     open();
 }

@@ -12,6 +12,9 @@
 
 namespace whitewater::tools {
 
+// Removes the temporary files that killed processes have left in the folder and below it.
+void remove_abandoned_files(const std::filesystem::path& folder);
+
 // Holds back the signals that end a program. Those that arrived take effect when this object is
 // destroyed.
 class HeldSignals {
