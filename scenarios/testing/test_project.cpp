@@ -127,7 +127,7 @@ std::set<std::string> TestProject::excuse(const scenarios::Scenario& scenario,
     if (kept_.empty()) return {};
     const bool is_drawn = is_drawn_as_usual(scenario, *this);
     // Count passing runs, too, because the frequency of a cause is its share of all random runs.
-    if (is_drawn) causes_->count_random_run();
+    if (is_drawn) causes_->count_random_run({});
     if (result.findings.empty()) return {};
     const KeptFailure* owner = nullptr;
     std::set<std::string> earlier_owners;

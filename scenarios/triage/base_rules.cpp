@@ -31,8 +31,13 @@
 // 5. When the budget of events is spent, any undecided suspect is new if another suspect with its
 //    ID is new, and the base has never had that ID. This requires that the base can run its
 //    scenario. Otherwise, an undecided suspect with a negative score is old. All other suspects
-//    stay unattributed, which makes the test undecided unless an old bug can explain them
-//    (scenarios/verdict/excuses.hpp).
+//    stay unattributed.
+//
+// An unattributed failure makes the test undecided, with one exception. A harmless change may fail
+// with seed 7 while the base passes, and neither fails again in 200 trials. A rare new bug looks
+// just the same. So such a failure passes if the change has altered enough runs to move a bug, and
+// the base has shown that ID in this test, or a listed bug fits it. Until then, it gets three times
+// the budget. This is the one excuse without evidence or consent.
 //
 // If the project has no base, but lists the bugs of a bundled library, that library's release
 // stands in for one. It repeats only failed runs, because a sample of the others would more than
@@ -53,6 +58,8 @@
 // more failures that aren't new, it becomes a suspect, too, in each of the three shortest of those
 // runs. Where it proves new, the failure that it followed becomes new. But that failure keeps its
 // verdict if any failure that steps 2 to 5 have made new already has that finding.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -152,7 +159,16 @@ void FailureClassifier::decide_rest() {
     suspects.reserve(consequences.size());
     for (auto& [consequence, origin] : consequences) suspects.push_back(&consequence);
     base_->comparison.add(suspects);
-    base_->comparison.decide_rest();
+    // Further trials are only worth their time while they can still save the test.
+    const auto is_new = [](const auto& keyed) {
+        return keyed.second.suspect.attribution == Attribution::is_new;
+    };
+    std::map<const Suspect*, const SuspectedFailure*> failures;
+    for (const auto& [key, compared] : compared_) failures[&compared.suspect] = &compared;
+    base_->comparison.decide_rest([&](const Suspect& suspect) {
+        return failures.contains(&suspect) && !resembles_old_bug(*failures[&suspect]) &&
+               std::none_of(compared_.begin(), compared_.end(), is_new);
+    });
     // A change brings stale reads, which also happen in runs with an old lost write. The reads are
     // new by themselves, and the loss stays old.
     std::set<std::string> new_ids;
@@ -203,24 +219,32 @@ bool FailureClassifier::has_unattributed() const {
                        [](const auto& keyed) { return stays_unattributed(keyed.second.suspect); });
 }
 
-std::string FailureClassifier::objection_to_unattributed(SignsOfOldBugs signs) const {
-    if (!has_unattributed()) return {};
-    const ChangedRunCount& passed = base_->effects.passed_runs();
-    signs.repeated = passed.repeated;
-    signs.altered = passed.altered;
+bool FailureClassifier::resembles_old_bug(const SuspectedFailure& compared) const {
+    if (base_->is_release) return compared.bugs.has_value();
+    return base_->base->has_shown(compared.suspect.id) ||
+           base_->listed_bugs.fits(compared.failure.pattern);
+}
+
+std::string FailureClassifier::objection_to_unattributed() const {
+    constexpr std::uint64_t least_altered_percent = 2;
     for (const auto& [key, compared] : compared_) {
         const Suspect& suspect = compared.suspect;
-        signs.has_old_failure |= suspect.attribution == Attribution::old;
         if (!stays_unattributed(suspect)) continue;
         if (base_->is_release) {
-            if (!compared.bugs) return "no listed bug fits it";
-        } else if (!suspect.can_be_compared) {
-            return "the base can't run its scenario";
-        } else if (suspect.base_has_reached_limit) {
-            return "a limit of Whitewater has cut the base's runs short";
+            if (!resembles_old_bug(compared)) return "no listed bug fits it";
+            continue;
         }
+        if (!suspect.can_be_compared) return "the base can't run its scenario";
+        if (suspect.base_has_reached_limit)
+            return "a limit of Whitewater has cut the base's runs short";
+        if (!resembles_old_bug(compared))
+            return fmt::format("the base has never shown {}, and no listed bug fits it",
+                               suspect.id);
+        const auto [repeated, altered] = base_->effects.passed_runs();
+        if (100 * altered < least_altered_percent * repeated)
+            return fmt::format("the change altered only {} of {} passing runs", altered, repeated);
     }
-    return base_->is_release ? "" : why_no_old_bug_explains(signs);
+    return {};
 }
 
 // Returns false if later trials may still show that the failure is new. Even an old failure may,

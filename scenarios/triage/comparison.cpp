@@ -166,7 +166,7 @@ void VersionComparison::probe(Inquiry inquiry, EarlyEvidence& evidence) {
     evidence.proven = &suspect;
 }
 
-void VersionComparison::decide_rest() {
+void VersionComparison::decide_rest(const SuspectTest& needs_verdict) {
     std::vector<Suspect*> suspects;
     suspects.reserve(inquiries_.size());
     for (const Inquiry& inquiry : inquiries_) suspects.push_back(inquiry.suspect);
@@ -174,8 +174,8 @@ void VersionComparison::decide_rest() {
     for (const Inquiry& inquiry : inquiries_)
         if (inquiry.suspect->attribution != Attribution::is_new)
             board.add_original(*inquiry.suspect, inquiry.base_run);
-    Round round = next_round(board);
-    while (!round.empty() && run_and_score(round, board)) round = next_round(board);
+    Round round = next_round(board, needs_verdict);
+    while (!round.empty() && run_and_score(round, board)) round = next_round(board, needs_verdict);
     board.close();
 }
 
@@ -190,10 +190,14 @@ void VersionComparison::add_pair(Inquiry& inquiry, SeedChoice seeding, Round& ro
 // Chooses the next pairs of runs, one of each version, for the suspects that are still open. Each
 // pair goes to the suspect that has used the fewest events in relation to its weight. Returns an
 // empty round once all are decided or out of budget.
-VersionComparison::Round VersionComparison::next_round(const Scoreboard& board) {
+VersionComparison::Round VersionComparison::next_round(const Scoreboard& board,
+                                                       const SuspectTest& needs_verdict) {
     std::multimap<double, Inquiry*> queue;
     const auto budget_for = [&](const Inquiry& inquiry) {
-        return budget_ * (board.looks_new(*inquiry.suspect) ? budget_factor_if_likely_new : 1);
+        const Suspect& suspect = *inquiry.suspect;
+        const bool gets_more =
+            board.looks_new(suspect) || (needs_verdict && needs_verdict(suspect));
+        return budget_ * (gets_more ? budget_factor_if_likely_new : 1);
     };
     const auto enqueue = [&](Inquiry& inquiry) {
         if (!board.is_open(*inquiry.suspect)) return;

@@ -2,6 +2,7 @@
 // limits count events and not time, so each machine gets the same verdicts.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -22,7 +23,9 @@ class VersionComparison {
     // Marks those of the latest suspects as new for which a few seeds leave no doubt.
     void decide_blatant();
     // Decides as many of the other suspects as the budget allows. Call it once, after all add().
-    void decide_rest();
+    // A suspect for which `needs_verdict` returns true gets as many events as one that looks new.
+    using SuspectTest = std::function<bool(const Suspect&)>;
+    void decide_rest(const SuspectTest& needs_verdict = {});
 
     std::uint64_t events_spent() const { return spent_; }
 
@@ -52,7 +55,7 @@ class VersionComparison {
                                 RunResult& result);
     void probe(Inquiry inquiry, EarlyEvidence& evidence);
     void add_pair(Inquiry& inquiry, SeedChoice seeding, Round& round);
-    Round next_round(const Scoreboard& board);
+    Round next_round(const Scoreboard& board, const SuspectTest& needs_verdict);
     bool run_and_score(const Round& round, Scoreboard& board);
 
     RaftVersion& change_;

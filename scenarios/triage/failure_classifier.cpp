@@ -80,7 +80,7 @@ void FailureClassifier::end_comparison(Receiver& receiver) {
 // listed bug. If only bundled bugs fit it, it stays, and `bundled` gets those.
 ClassifiedRun FailureClassifier::without_known(const FinishedRun& run, BugMatches& bundled) {
     if (run.is_of_search) {
-        known_.count_random_run();
+        known_.count_random_run(run.failures);
         listed_bugs_.count_random_run(run.failures);
     }
     ClassifiedRun rest{run.number};

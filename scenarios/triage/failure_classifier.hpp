@@ -30,6 +30,7 @@
 #include <functional>
 #include <list>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -42,7 +43,6 @@
 #include "scenarios/triage/comparison.hpp"
 #include "scenarios/triage/known_causes.hpp"
 #include "scenarios/triage/version.hpp"
-#include "scenarios/verdict/excuses.hpp"
 
 namespace whitewater::scenarios {
 
@@ -91,8 +91,10 @@ class FailureClassifier {
     // The caller adds each kept example here before the first run.
     KnownCauses& known() { return known_; }
     const KnownCauses& known() const { return known_; }
-    // The caller sets this before the first run. With a base, the comparison decides instead.
-    BugList& listed_bugs() { return listed_bugs_; }
+    // The caller sets the list before the first run. With a base, the comparison decides instead,
+    // and the list only explains unattributed failures, so listed_bugs() stays empty.
+    void list_bugs(const BugList& bugs) { (base_ ? base_->listed_bugs : listed_bugs_) = bugs; }
+    const BugList& listed_bugs() const { return listed_bugs_; }
 
     // Takes the next run. The receiver gets it now or, if it has failures to compare, later.
     void add(const FinishedRun& run, Receiver& receiver);
@@ -127,8 +129,8 @@ class FailureClassifier {
         return compared.suspect.attribution == Attribution::unattributed && !compared.bugs;
     }
     // Returns why the failures that stay unattributed can't pass, to follow the word "because", or
-    // an empty string. It adds the results of the comparisons to `signs`.
-    std::string objection_to_unattributed(SignsOfOldBugs signs) const;
+    // an empty string.
+    std::string objection_to_unattributed() const;
     bool has_unattributed() const;
     // REQUIRES, for these two: there is a base, or a failure was compared with the release.
     const ChangeEffects& effects() const { return base_->effects; }
@@ -143,8 +145,10 @@ class FailureClassifier {
     struct WithBase {
         BaseVariants versions;
         bool is_release = false;
-        VersionComparison comparison{versions.change, versions.base, versions.budget};
-        ChangeEffects effects{versions.change, versions.base};
+        std::unique_ptr<ObservedVersion> base = std::make_unique<ObservedVersion>(versions.base);
+        VersionComparison comparison{versions.change, *base, versions.budget};
+        ChangeEffects effects{versions.change, *base};
+        BugList listed_bugs = BugList();
         std::vector<Suspect*> waiting{};  // for the base to repeat their runs
         std::uint64_t runs_waited = 0;    // since the first of those came
         std::set<std::string> seen_ids{};
@@ -169,6 +173,7 @@ class FailureClassifier {
     void repeat_with_base();
     void decide_rest();
     std::vector<std::pair<Suspect, SuspectedFailure*>> frequent_consequences();
+    bool resembles_old_bug(const SuspectedFailure& compared) const;
     bool is_settled(const FailedRun& failed) const;
     void find_effects();
 

@@ -39,6 +39,24 @@ void KnownCauses::add_cause(const KeptFailure& kept, const FailureCause& cause) 
     still_failing_.insert(wider, {&kept, cause});
 }
 
+void KnownCauses::count_random_run(const std::vector<FailedRun>& failures) {
+    ++random_runs_;
+    for (StillFailing& example : not_reproduced_)
+        for (const FailedRun& failed : failures)
+            if (has_cause(failed.pattern, example.cause)) ++example.random_runs;
+}
+
+std::string KnownCauses::evidence_of_fix(const KeptFailure& kept) const {
+    std::string evidence;
+    for (const StillFailing& example : not_reproduced_) {
+        if (example.kept != &kept) continue;
+        if (example.random_runs > 0) return {};
+        if (evidence.empty())
+            evidence = scenarios::evidence_of_fix(example.cause.rate, {0, random_runs_});
+    }
+    return evidence;
+}
+
 // Returns the kept failure whose cause this failure has, or null. The most specific cause is tried
 // first. A cause no longer covers random runs while they fail far more often than when it was
 // saved, because a new bug may look just like a known one.

@@ -41,7 +41,9 @@ class KnownCauses {
     // stays known. `kept` must outlive this object.
     void add_untried(const KeptFailure& kept, const KeptExample& example);
     // Counts a run of the search, whether it has failed or not.
-    void count_random_run() { ++random_runs_; }
+    void count_random_run(const std::vector<FailedRun>& failures);
+    // Returns a sentence if the search shows that this known failure is fixed, or an empty string.
+    std::string evidence_of_fix(const KeptFailure& kept) const;
 
     // Returns the kept failure that covers this one, or null, and counts it. `scenario` is the name
     // of the run's scenario, which for the rerun of a kept failure is its folder. A bug of one
@@ -73,7 +75,7 @@ class KnownCauses {
 
     std::vector<KeptStatus> statuses_;
     std::vector<StillFailing> still_failing_;   // the most specific cause first
-    std::vector<StillFailing> not_reproduced_;  // only for difference_from_kept()
+    std::vector<StillFailing> not_reproduced_;  // they excuse nothing
     std::uint64_t random_runs_ = 0;
 };
 

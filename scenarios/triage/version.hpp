@@ -44,6 +44,25 @@ class RaftVersion {
     virtual std::string lack_in(const RunId& run) const = 0;
 };
 
+// Passes trials on to another version, and remembers the IDs of its findings.
+class ObservedVersion final : public RaftVersion {
+  public:
+    explicit ObservedVersion(RaftVersion& version) : version_(version) {}
+
+    std::vector<RunResult> run(const std::vector<Trial>& trials) override {
+        std::vector<RunResult> results = version_.run(trials);
+        for (const RunResult& result : results)
+            for (const Finding& finding : result.findings) ids_.insert(finding.id);
+        return results;
+    }
+    std::string lack_in(const RunId& run) const override { return version_.lack_in(run); }
+    bool has_shown(const std::string& id) const { return ids_.contains(id); }
+
+  private:
+    RaftVersion& version_;
+    std::set<std::string> ids_;
+};
+
 // Repeats a trial that has reached its own, tighter limit of events, with the scenario's limit.
 //
 // A change lets a restarted server stay silent, so its run has 80 events. The healthy base ticks

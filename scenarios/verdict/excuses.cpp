@@ -135,10 +135,11 @@ constexpr ExcuseRow excuse_table[] = {
      .test_of_broken_raft = "Verdicts.test_a_bug_with_the_id_of_an_old_one_is_red",
      .test_of_correct_raft = "Verdicts.test_another_timing_is_green_although_it_moves_an_old_bug"},
 
-    // excuses.hpp says why this one has neither evidence nor consent.
+    // scenarios/triage/base_rules.cpp says why this one has neither evidence nor consent.
     {.ids = "base.unattributed",
      .ground = neither,
-     .when = "a comparison is inconclusive, and the change can have moved an old bug to that seed",
+     .when = "a comparison is inconclusive, but the change can have moved an old bug with that ID "
+             "to that seed",
      .then = "the failure is listed, but fails the test only with `--fail-unattributed`",
      .remedy =
          "Run 'whitewater replay FOLDER --base BASE' to continue the comparison with more seeds.",
@@ -322,16 +323,6 @@ bool is_listed_excuse(std::string_view id) {
             if (pattern.ends_with('*') ? id.starts_with(stem) : id == pattern) return true;
         }
     return false;
-}
-
-// Asks whether there are old bugs, and whether the change has altered enough runs to move one.
-
-std::string why_no_old_bug_explains(const SignsOfOldBugs& signs) {
-    constexpr std::uint64_t least_altered_percent = 2;
-    if (!signs.has_old_failure) return "the test found no pre-existing or known failure";
-    if (100 * signs.altered >= least_altered_percent * signs.repeated) return {};
-    return fmt::format("the change altered only {} of {} passing runs", signs.altered,
-                       signs.repeated);
 }
 
 }  // namespace whitewater::scenarios

@@ -8,6 +8,15 @@
 
 namespace whitewater::scenarios {
 
+std::string evidence_of_fix(Rate before, Rate now) {
+    constexpr std::uint64_t least_expected_hits = 10;
+    if (now.runs > 0 || before.total == 0 ||
+        before.runs * now.total < least_expected_hits * before.total)
+        return {};
+    return fmt::format("It was in {} of {} random runs, and is now in none of {}.", before.runs,
+                       before.total, now.total);
+}
+
 bool has_id_like(const std::set<std::string>& patterns, const std::string& id) {
     return std::any_of(patterns.begin(), patterns.end(), [&id](std::string_view pattern) {
         return pattern.ends_with('*') ? id.starts_with(pattern.substr(0, pattern.size() - 1))

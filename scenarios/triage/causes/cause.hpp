@@ -37,6 +37,10 @@ inline constexpr RiseThreshold rise_of_known{.factor = 2.5, .chance = 1e-5};
 // false if either rate is unknown.
 bool has_risen(Rate before, Rate now, RiseThreshold least);
 
+// Returns why a bug with the rate `before` must be fixed, given its rate `now`: it has no hit,
+// where ten were to be expected. Returns an empty string otherwise.
+std::string evidence_of_fix(Rate before, Rate now);
+
 struct FailureCause {
     // The IDs with which its runs begin to fail. One that ends with '*' is a prefix.
     std::set<std::string> symptoms{};

@@ -14,7 +14,16 @@ std::string Project::path_of(const std::string& path) const {
     return (fs::path(file).parent_path() / path).lexically_normal();
 }
 
+std::optional<Diagnostic> lack_of_raft_in(const Project& project) {
+    if (project.raft || project.command) return std::nullopt;
+    for (const ProjectValue& setting : project.settings)
+        if (setting.text.starts_with("mutation")) return std::nullopt;
+    return about(project.file,
+                 "it names no Raft; add 'raft' or 'command', as 'whitewater init' does");
+}
+
 RaftSource raft_of(const Project& project) {
+    if (project.raft.text == "@whitewater") return {};
     const auto seen_from_here = [&project](const ProjectValue& value) {
         return !value || value.text.starts_with('@') ? value.text : project.path_of(value.text);
     };

@@ -38,6 +38,8 @@ struct Project {
         ProjectValue id;
         ProjectValue reason;
         ProjectValue link;
+        int first_line = 0;
+        int last_line = 0;
     };
 
     std::string file;
@@ -59,8 +61,10 @@ struct Project {
     std::string path_of(const std::string& path) const;
 };
 
-// Returns the Raft that the file names, as seen from the working directory.
+// Returns the Raft that the file names, as seen from the working directory. It is empty for ours.
 RaftSource raft_of(const Project& project);
+// Returns an error unless the file chooses a Raft. A mutation chooses ours, as "@whitewater" does.
+std::optional<Diagnostic> lack_of_raft_in(const Project& project);
 
 // Returns the path of the file in `folder`, or in the nearest folder above it. The search ends at
 // the top of a git repository.

@@ -205,10 +205,13 @@ class ProjectParser {
         const std::size_t errors_before = errors_.size();
         const toml::table& table = table_in(&node, "[[known]]");
         check_keys(table, known_keys);
-        const Project::Known known{text_in(table.get("failure"), "whitewater/failures/lost-write"),
-                                   text_in(table.get("id"), "budget.traffic"),
-                                   text_in(table.get("reason"), "The vote is two writes."),
-                                   text_in(table.get("link"), "https://example.com/issues/1")};
+        Project::Known known{text_in(table.get("failure"), "whitewater/failures/lost-write"),
+                             text_in(table.get("id"), "budget.traffic"),
+                             text_in(table.get("reason"), "The vote is two writes."),
+                             text_in(table.get("link"), "https://example.com/issues/1")};
+        known.first_line = static_cast<int>(node.source().begin.line);
+        for (const auto& [key, value] : table)
+            known.last_line = std::max(known.last_line, static_cast<int>(value.source().end.line));
         project_.known.push_back(known);
         // A misspelled key or a wrong value would look missing below, so don't report it twice.
         if (errors_.size() > errors_before) return;

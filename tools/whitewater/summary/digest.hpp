@@ -88,7 +88,8 @@ struct ListedFailure {
     // Returns true for a problem of a whole test that consists of failures which are listed, too.
     bool sums_up_others() const {
         return finding.id == "campaign.unattributed" || finding.id == "campaign.ended_by_known" ||
-               finding.id == "campaign.few_passed" || finding.id == "campaign.no_release";
+               finding.id == "campaign.few_passed" || finding.id == "campaign.no_release" ||
+               finding.id == "kept.gone";
     }
 };
 

@@ -97,14 +97,8 @@ ListedFailure ChangeSummary::entry_for(const Alike& failures) {
 
 std::optional<scenarios::Finding> ChangeSummary::objection_to_inconclusive() const {
     if (plan_.options.is_interrupted() || !classifier_.has_unattributed()) return std::nullopt;
-    const auto& exemptions = summary_.total().exemptions;
-    const bool has_known = std::any_of(exemptions.begin(), exemptions.end(), [](const auto& keyed) {
-        return starts_with_any(keyed.first, {"known.", "kept."});
-    });
-    const std::string reason =
-        plan_.fails_unattributed
-            ? "--fail-unattributed is set"
-            : classifier_.objection_to_unattributed({.has_old_failure = has_known});
+    const std::string reason = plan_.fails_unattributed ? "--fail-unattributed is set"
+                                                        : classifier_.objection_to_unattributed();
     if (reason.empty()) return std::nullopt;
     return scenarios::make_finding(
         scenarios::Verdict::undecided, "campaign.unattributed",

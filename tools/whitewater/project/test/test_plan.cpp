@@ -165,7 +165,6 @@ class TestPlanner {
     }
 
     // The list is about the project's library, and not about a Raft that the command line names.
-    // With a base, the comparison decides.
     void read_known_bugs() {
         for (const ProjectValue& name : project_.known_bugs) {
             const auto bugs = known_bugs_in(name.text);
@@ -174,7 +173,7 @@ class TestPlanner {
             else if (!bugs)
                 errors_.push_back(name.mistake(fmt::format(
                     "{}: {}", bugs.errors().front().place.file, bugs.errors().front().message)));
-            else if (!names_raft(parsed_) && !has_base())
+            else if (!names_raft(parsed_))
                 plan_.known_bugs.insert(plan_.known_bugs.end(), bugs.value().begin(),
                                         bugs.value().end());
         }
@@ -193,7 +192,7 @@ class TestPlanner {
     // A whole server may list the bugs of its Raft library, too, but only one release can stand in.
     void choose_release() {
         const std::set<std::string> folders = listed_libraries();
-        if (folders.empty() || plan_.options.guest == nullptr) return;
+        if (has_base() || folders.empty() || plan_.options.guest == nullptr) return;
         const std::string own = upstream_of(plan_.options.guest->raft().adapter().name());
         const std::filesystem::path folder = folders.contains(own) ? own : *folders.begin();
         plan_.release = "@" + folder.filename().string();

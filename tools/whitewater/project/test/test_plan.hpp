@@ -21,7 +21,7 @@ struct TestPlan {
     // these examples.
     std::vector<scenarios::KeptFailure> untried_kept;
     std::vector<scenarios::Exemption> why_untried;  // for each of them
-    std::vector<scenarios::KnownBug> known_bugs;    // empty if there is a base
+    std::vector<scenarios::KnownBug> known_bugs;
     std::optional<Baseline> baseline;
     bool saves_baseline = false;
 

@@ -168,8 +168,9 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
             step = next_step("fix it, or mark it as known",
                              "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
         if (failure.status == Status::gone)
-            step = fmt::format("next, remove the [[known]] entry for {}; keep its folder\n",
-                               printable(failure.folder));
+            step = fmt::format(
+                "next, if you have fixed it, remove the [[known]] entry for {}; keep its folder\n",
+                printable(failure.folder));
     }
     digest.next += step;
     digest.title = title_of_test(plan);

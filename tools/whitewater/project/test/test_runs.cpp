@@ -1,6 +1,7 @@
 // Runs the saved failures, the scenario files, and the search of a test, one after the other.
 #include "tools/whitewater/project/test/test_runs.hpp"
 
+#include <algorithm>
 #include <filesystem>
 
 #include "scenarios/verdict/findings/findings.hpp"
@@ -72,7 +73,7 @@ TestRuns::TestRuns(const TestPlan& plan, CampaignFolder& folder)
                      [this](double done) { show_progress(done, "comparing with the base"); },
                  .open_release = [this] { return open_release(); },
                  .fails_fast = plan.fails_fast}) {
-    pipeline_.classifier().listed_bugs() = scenarios::BugList(plan.known_bugs);
+    pipeline_.classifier().list_bugs(scenarios::BugList(plan.known_bugs));
 }
 
 Trials TestRuns::trials_with(const std::shared_ptr<Guest>& version,
@@ -117,6 +118,7 @@ std::optional<int> TestRuns::run_all() {
         if (const auto code = search.run(search_.task(), count_advice)) return code;
     has_stopped_early_ = pipeline_.has_failed_fast();
     if (test_.options.base || !pipeline_.classifier().compared().empty()) finish_comparison();
+    if (goes_on() && pipeline_.summary().total().failed == 0) object_to_fixed_bugs();
     if (missing_release_) pipeline_.summary().add_problem(*missing_release_);
     pipeline_.line().clear();
     // These come last, or --fail-fast would stop at them. If a new failure has ended those runs,
@@ -281,6 +283,58 @@ void TestRuns::finish_comparison() {
     pipeline_.finish_comparison();
     std::error_code ignored;
     std::filesystem::remove(suspects_folder_, ignored);  // only if no suspect is left in it
+}
+
+// A known bug that is fixed must lose its entry, or that would later excuse its return. This needs
+// evidence, because a rare bug that has only moved to other seeds seems to be gone, too.
+void TestRuns::object_to_fixed_bugs() {
+    const auto object = [this](const std::string& name, const std::string& evidence,
+                               const std::string& remedy) {
+        if (evidence.empty()) return;
+        pipeline_.summary().add_problem(scenarios::make_finding(
+            scenarios::Verdict::expectation, "kept.gone",
+            fmt::format("{} is fixed, but still listed as known. {} {}", name, evidence, remedy)));
+    };
+    const scenarios::KnownCauses& known = pipeline_.classifier().known();
+    for (const scenarios::KeptStatus& status : known.statuses()) {
+        const KeptFailure& kept = *status.kept;
+        if (!status.is_gone || !kept.entry) continue;
+        const std::string by_rate = known.evidence_of_fix(kept);
+        object(kept.folder, by_rate.empty() ? evidence_from_base(kept) : by_rate,
+               fmt::format("Delete lines {} to {} of {}, and keep the folder as a regression test.",
+                           kept.entry->first_line, kept.entry->last_line, test_.project.file));
+    }
+    const std::map<std::string, scenarios::Rate> rates =
+        pipeline_.classifier().listed_bugs().rates();
+    for (const scenarios::KnownBug& bug : test_.known_bugs)
+        if (!bug.is_bundled() && rates.contains(bug.name))
+            object(bug.name, evidence_of_fix(bug.cause.rate, rates.at(bug.name)),
+                   "Remove it from known-bugs.");
+}
+
+// The base has the failure with the saved seed even if the change has only moved it. So this asks
+// whether it is new in the base, by the usual comparison with the versions swapped.
+std::string TestRuns::evidence_from_base(const KeptFailure& kept) {
+    if (test_.options.base == nullptr) return {};
+    const auto rerun =
+        std::find_if(kept_reruns_.begin(), kept_reruns_.end(), [&](const auto& entry) {
+            return &test_.kept[entry.first.scenario - first_kept_] == &kept;
+        });
+    if (rerun == kept_reruns_.end()) return {};
+    const KeptExample& example = *rerun->second.second;
+    const auto report = [&] { show_progress(1, kept.folder); };
+    Trials base = trials_with(test_.options.base, report);
+    Trials change = trials_with(test_.options.guest, report);
+    scenarios::Suspect suspect{.run = rerun->first,
+                               .id = example.symptom.empty() ? example.finding.id : example.symptom,
+                               .time = example.finding.at};
+    // NOLINTNEXTLINE(readability-suspicious-call-argument): the versions swap their roles
+    scenarios::VersionComparison reversed(
+        base, change, scenarios::brief_share_of(events_to_compare(*test_.options.guest)));
+    reversed.add({&suspect});
+    reversed.decide_rest();
+    if (suspect.attribution != scenarios::Attribution::is_new) return {};
+    return evidence_for(suspect, "the base", "the change");
 }
 
 void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {

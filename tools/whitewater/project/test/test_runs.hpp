@@ -40,6 +40,8 @@ class TestRuns final : RunSource {
     void run_scenarios();
     std::shared_ptr<Guest> open_release();
     void finish_comparison();
+    void object_to_fixed_bugs();
+    std::string evidence_from_base(const scenarios::KeptFailure& kept);
     void take(const RunId& run, const ScenarioAnswer& answer);
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
