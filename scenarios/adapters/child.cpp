@@ -35,7 +35,8 @@ void Child::forbid_shared_memory() {
     may_share_memory = false;
 }
 
-Child::Child(const std::string& command, const Executable* executable, std::string name)
+Child::Child(const std::string& command, const Executable* executable, std::string name,
+             const FileWatch* watch)
     : name_(std::move(name)) {
     const bool is_worker = errors_ != nullptr;
     if (!is_worker) errors_ = &own_errors_.emplace();
@@ -45,7 +46,7 @@ Child::Child(const std::string& command, const Executable* executable, std::stri
         // Its complaints about this way to start would pass for the reason of a later crash.
         if (transport_ == nullptr && was_silent) errors_->take();
     }
-    if (transport_ == nullptr) transport_ = start_with_pipes(command, errors_->file());
+    if (transport_ == nullptr) transport_ = start_with_pipes(command, errors_->file(), watch);
 }
 
 void Child::write(ByteView bytes) {

@@ -24,7 +24,9 @@ struct ToldCrash {
 class Child {
   public:
     // Starts the command, which ends with this object. `executable` is the command's, or null.
-    Child(const std::string& command, const Executable* executable, std::string name);
+    // `watch` may be null, too.
+    Child(const std::string& command, const Executable* executable, std::string name,
+          const FileWatch* watch);
 
     // Gives pipes to all programs that this process starts from now on. Call it if two must run at
     // once: a program in our memory owns the files that we open meanwhile, such as the other's

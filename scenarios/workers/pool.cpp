@@ -7,6 +7,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/adapters/transport/file_watch.hpp"
+
 namespace whitewater::programs {
 
 namespace {
@@ -64,6 +66,8 @@ Pool::~Pool() {
 std::optional<Outcome> Pool::next() {
     if (persistent_ != nullptr && persistent_->borrower_ != this) borrow_workers();
     while (true) {
+        if (const std::string breach = FileWatch::breach(); !breach.empty())
+            throw BreachOfWatch(breach);
         stop_if_interrupted();
         while (!batches_.empty() && batches_.front().outcomes.empty() &&
                batches_.front().is_complete)

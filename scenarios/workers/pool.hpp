@@ -120,6 +120,7 @@ class Pool {
     Pool& operator=(const Pool&) = delete;
 
     // Waits for the next seed and returns its outcome, or nullopt if there are no more seeds.
+    // Throws BreachOfWatch, because no outcome means anything after that.
     std::optional<Outcome> next();
     // Leaves out all remaining seeds of this scenario.
     void skip(std::size_t scenario);

@@ -15,6 +15,7 @@
 #include <string_view>
 #include <system_error>
 
+#include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/language/parse/suggest.hpp"
 #include "scenarios/verdict/findings/verdict.hpp"
 #include "tools/whitewater/commands/commands.hpp"
@@ -199,6 +200,9 @@ int run_program(const Words& words) {
         return dispatch(words);
     } catch (const std::bad_alloc&) {
         print_err("{}\n", out_of_memory_message);
+        return exit_code(scenarios::Verdict::usage);
+    } catch (const programs::BreachOfWatch& breach) {
+        print_err("whitewater: {}\n", breach.what());
         return exit_code(scenarios::Verdict::usage);
     } catch (const std::exception& failure) {
         print_err("whitewater: internal error: {}\n", failure.what());

@@ -63,13 +63,14 @@ std::shared_ptr<Program> Program::sibling(std::uint64_t seed) const {
     made->command_ = fmt::format("export WHITEWATER_START_SEED={}; {}{}", seed,
                                  executable_ != nullptr ? "exec " : "", command_);
     made->name_ = name_;
+    made->watch_ = watch_;
     return made;
 }
 
 void Program::ensure_started() {
     if (!child_ || started_by_ != getpid()) {
         activity().program = Activity::Program::starting;
-        child_.emplace(command_, executable_.get(), name_);
+        child_.emplace(command_, executable_.get(), name_, watch_.get());
         started_by_ = getpid();
         hello();
     }

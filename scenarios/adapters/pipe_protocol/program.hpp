@@ -11,6 +11,7 @@
 #include "scenarios/adapters/child.hpp"
 #include "scenarios/adapters/pipe_protocol/frame.hpp"
 #include "scenarios/adapters/transport/executable.hpp"
+#include "scenarios/adapters/transport/file_watch.hpp"
 
 namespace whitewater::programs {
 
@@ -61,6 +62,7 @@ class Program {
     std::string command_;
     std::string name_;                        // for messages
     std::unique_ptr<Executable> executable_;  // null: only a shell can start it
+    std::shared_ptr<const FileWatch> watch_ = FileWatch::of_scope();
     std::optional<Child> child_;
     pid_t started_by_ = 0;
     FrameWriter out_;

@@ -12,6 +12,7 @@
 #include <csignal>
 #include <cstring>
 
+#include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/adapters/transport/process_tree.hpp"
 #include "scenarios/adapters/transport/transport.hpp"
 #include "sim/base/check.hpp"
@@ -88,16 +89,35 @@ void SharedCore::unpin() const {
     ::sched_setaffinity(0, sizeof allowed_, &allowed_);
 }
 
+// Forks, and returns only in the child. The parent stays to watch it, and then ends as it does.
+void leave_parent_behind() {
+    const pid_t child = fork();
+    if (child == 0) {
+        prctl(PR_SET_PDEATHSIG, SIGKILL);
+        return;
+    }
+    int status = 0;
+    while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
+    }
+    if (WIFSIGNALED(status)) {
+        std::signal(WTERMSIG(status), SIG_DFL);
+        std::raise(WTERMSIG(status));
+    }
+    _exit(WEXITSTATUS(status));
+}
+
 // Replaces the forked process with the command. It gets its own process group, so that one signal
 // ends everything that it starts.
-[[noreturn]] void exec_command(const std::string& command, int input, int output, int errors) {
+[[noreturn]] void exec_command(const std::string& command, std::array<int, 3> streams,
+                               const FileWatch* watch) {
     setpgid(0, 0);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    dup2(input, STDIN_FILENO);
-    dup2(output, STDOUT_FILENO);
-    dup2(errors, STDERR_FILENO);
+    dup2(streams[0], STDIN_FILENO);
+    dup2(streams[1], STDOUT_FILENO);
+    dup2(streams[2], STDERR_FILENO);
     for (const int signal : {SIGPIPE, SIGTERM, SIGXFSZ}) std::signal(signal, SIG_DFL);
     std::signal(SIGINT, SIG_IGN);  // Ctrl-C is for whitewater
+    if (watch != nullptr && watch->begin()) leave_parent_behind();
     execl("/bin/sh", "sh", "-c", command.c_str(), nullptr);
     _exit(127);
 }
@@ -111,14 +131,14 @@ std::shared_ptr<SharedCore> core_of_all_pipes() {
 
 class Pipes final : public Transport {
   public:
-    Pipes(const std::string& command, int errors) {
+    Pipes(const std::string& command, int errors, const FileWatch* watch) {
         int input[2];
         int output[2];
         const bool has_pipes = pipe2(input, O_CLOEXEC) == 0 && pipe2(output, O_CLOEXEC) == 0;
         CHECK(has_pipes, "cannot start '{}': {}", command, std::strerror(errno));
         std::signal(SIGPIPE, SIG_IGN);
         process_ = fork();
-        if (process_ == 0) exec_command(command, input[0], output[1], errors);
+        if (process_ == 0) exec_command(command, {input[0], output[1], errors}, watch);
         close(input[0]);
         close(output[1]);
         to_ = input[1];
@@ -175,8 +195,9 @@ class Pipes final : public Transport {
 
 }  // namespace
 
-std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors) {
-    return std::make_unique<Pipes>(command, errors);
+std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors,
+                                            const FileWatch* watch) {
+    return std::make_unique<Pipes>(command, errors, watch);
 }
 
 }  // namespace whitewater::programs

@@ -9,6 +9,7 @@
 namespace whitewater::programs {
 
 class Executable;
+class FileWatch;
 
 // The seconds that a program may take to start. It is generous, because the machine may be busy.
 inline constexpr int startup_timeout_s = 120;
@@ -29,8 +30,10 @@ class Transport {
     virtual int final_status() = 0;
 };
 
-// Starts the command with a shell. The file `errors` becomes its standard error.
-std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors);
+// Starts the command with a shell. The file `errors` becomes its standard error. `watch` may be
+// null.
+std::unique_ptr<Transport> start_with_pipes(const std::string& command, int errors,
+                                            const FileWatch* watch);
 
 // Starts a program that shares our memory, standard output, and standard error. Returns null if
 // that fails. REQUIRES: this is a worker process, because our code will run on the program's

@@ -15,6 +15,7 @@
 
 #include "raft/guest/adapter.hpp"
 #include "scenarios/adapters/captured_output.hpp"
+#include "scenarios/adapters/transport/file_watch.hpp"
 #include "sim/base/check.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -87,6 +88,7 @@ std::string path_of_descriptor(int descriptor) {
 
 [[noreturn]] void answer_parent(const std::string& file, const DeferredObject::Loader& loader,
                                 int descriptor) noexcept {
+    if (const auto watch = programs::FileWatch::of_scope()) watch->begin();
     Bytes description;
     load_and_describe(file, loader, Writer(description));
     ::_exit(::write(descriptor, description.data(), description.size()) < 0 ? 1 : 0);

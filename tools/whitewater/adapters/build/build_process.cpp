@@ -17,6 +17,7 @@
 #include <set>
 #include <string>
 
+#include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/adapters/transport/process_tree.hpp"
 #include "sim/base/text.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -57,7 +58,7 @@ void end_descendants() {
     const auto elapsed = [start] { return std::chrono::steady_clock::now() - start; };
     signal_descendants(SIGTERM);
     // waitpid() fails once no child is left.
-    for (pid_t ended = 0; ended >= 0 && elapsed() < 1500ms;
+    for (pid_t ended = ::waitpid(-1, nullptr, WNOHANG); ended >= 0 && elapsed() < 1500ms;
          ended = ::waitpid(-1, nullptr, WNOHANG)) {
         if (ended == 0) ::usleep(10'000);
         if (elapsed() > 1s) signal_descendants(SIGKILL);
@@ -81,6 +82,8 @@ bool supervise(const std::string& script, int output, pid_t whitewater) {
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
     ::prctl(PR_SET_PDEATHSIG, SIGTERM);
     if (::getppid() != whitewater) return false;  // it was killed before that request
+    const auto watch = programs::FileWatch::of_scope();
+    if (watch != nullptr) watch->begin();
     const pid_t shell = ::fork();
     if (shell < 0) return false;
     if (shell == 0) {
@@ -89,8 +92,11 @@ bool supervise(const std::string& script, int output, pid_t whitewater) {
     }
     for (int signal = 0; ::sigwait(&awaited, &signal) == 0 && signal == SIGCHLD;) {
         int status = 0;
-        while (const pid_t ended = ::waitpid(-1, &status, WNOHANG))
-            if (ended == shell || ended < 0) return ended == shell && status == 0;
+        while (const pid_t ended = ::waitpid(-1, &status, WNOHANG)) {
+            if (ended != shell && ended > 0) continue;
+            if (watch != nullptr) end_descendants();  // a daemon can't outlive its watch
+            return ended == shell && status == 0 && programs::FileWatch::breach().empty();
+        }
     }
     end_descendants();
     return false;
