@@ -254,9 +254,13 @@ foreach(part Summary Exits Keep List)
   whitewater_script(grouping/${part} project TIER ci
     COMMAND ${commands}/project/grouping ${whitewater} ${part})
 endforeach()
-foreach(part Passes Folders RareFailures Releases Isolation)
+foreach(part Passes Folders RareFailures FixedBugs Releases)
   whitewater_script(passes/${part} project TIER ci
     COMMAND ${commands}/project/passes ${whitewater} ${part})
+endforeach()
+foreach(part Builds Example Isolation)
+  whitewater_script(builds/${part} project TIER ci
+    COMMAND ${commands}/project/builds ${whitewater} ${part})
 endforeach()
 whitewater_script(project/upgrades project TIER ci
   COMMAND ${commands}/project/upgrades ${whitewater})

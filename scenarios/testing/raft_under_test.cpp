@@ -137,6 +137,7 @@ std::optional<std::string> output_of_command(const std::string& command) {
 Result<ProjectAdapter> build_and_open(const std::string& file) {
     const Result<scenarios::Project> project = scenarios::read_project(file);
     if (!project) return project.errors();
+    if (const auto error = lack_of_raft_in(project.value())) return *error;
     scenarios::RaftSource source = raft_of(project.value());
     if (source.is_empty()) return ProjectAdapter{};
 

@@ -311,6 +311,8 @@ std::string GuestRaft::obstacle(const Scenario& scenario, Remedy remedy) const {
         if (reason.empty()) reason = mixed.obstacle(scenario, remedy);
         return reason.empty() ? "" : "with the old or the new version, " + reason;
     }
+    if (has_only_one_server && scenario.setup.machines() > 1)
+        return "the example has only one server";
     const std::set<Feature> lacking = unsupported_features(scenario.setup);
     for (const Feature feature : scenario.setup.requirements.value_or(std::set<Feature>()))
         if (lacking.contains(feature)) return reason_for_lacking(feature, adapter_);

@@ -75,6 +75,8 @@ class GuestRaft {
     // this itself if RunOptions::guest is set, and then also lists the exemptions.
     std::set<std::string> fit(Scenario& scenario) const;
 
+    bool has_only_one_server = false;  // it is the example that `init` writes in C
+
   private:
     std::vector<std::string> values_in(const Setup& setup) const;
     std::set<std::string> lengthen_timeouts(Scenario& scenario) const;

@@ -2,19 +2,23 @@
 #include "tools/whitewater/adapters/guest.hpp"
 
 #include <dlfcn.h>
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cstring>
 #include <filesystem>
+#include <map>
 #include <sstream>
 #include <utility>
 
 #include "scenarios/adapters/child.hpp"
 #include "scenarios/adapters/pipe_protocol/pipe.hpp"
+#include "scenarios/language/scenario.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
+#include "scenarios/run/run.hpp"
 #include "scenarios/run/setup/common_ground.hpp"
 #include "scenarios/verdict/tally.hpp"
+#include "scenarios/workers/pool.hpp"
 #include "sim/base/hash.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -24,23 +28,35 @@ namespace whitewater::tools {
 namespace {
 
 bool keeps_versions_apart = false;
+std::map<std::filesystem::path, std::filesystem::path> copies_of_adapters;
 
 std::string digits_of(std::uint64_t hash) {
     return fmt::format("{:08x}", hash >> 32);
 }
 
-// Hashes the files that the words of a command name, such as the script of an interpreter.
 std::string hash_of_files_in(const std::string& command, const std::filesystem::path& directory) {
     std::uint64_t hash = hash_text(command);
-    std::istringstream words(command);
-    for (std::string word; words >> word;) {
-        std::error_code none;
-        if (!std::filesystem::is_regular_file(directory / word, none)) continue;
-        if (const Result<Bytes> file = read_file(directory / word))
+    for (const std::filesystem::path& name : files_named_by(command, directory))
+        if (const Result<Bytes> file = read_file(Guest::copy_of(name)))
             hash = combine(hash, hash_text(as_text(ByteView(file.value()))));
-    }
     return digits_of(hash);
 }
+
+std::string with_copies(const std::string& command, const std::filesystem::path& directory) {
+    Words words = split_at_each(command, ' ');
+    for (std::string& word : words)
+        if (const auto copy = Guest::copy_of(directory / word); copy != directory / word)
+            word = shell_word(copy);
+    return fmt::to_string(fmt::join(words, " "));
+}
+
+struct SendCounter final : sim::Sink {
+    std::uint64_t sent = 0;
+    void on_record(const sim::Record& record, std::string_view /*text*/) override {
+        if (record.kind == sim::Kind::send) ++sent;
+    }
+    void on_fact(const sim::Fact& /*fact*/) override {}
+};
 
 // Ends the name of a Raft in saved results, because they prove less.
 constexpr std::string_view saves_first_mark = ", with --saves-first";
@@ -72,6 +88,17 @@ std::string version_to_save(const LibraryManifest& manifest, const BuildRequest&
 
 }  // namespace
 
+std::vector<std::filesystem::path> files_named_by(const std::string& command,
+                                                  const std::filesystem::path& directory) {
+    std::vector<std::filesystem::path> files;
+    std::istringstream words(command);
+    std::error_code none;
+    for (std::string word; words >> word;)
+        if (std::filesystem::is_regular_file(directory / word, none))
+            files.push_back((directory / word).lexically_normal());
+    return files;
+}
+
 Words Guest::Terms::flags() const {
     Words flags;
     if (is_beyond_needs) flags.emplace_back("--beyond-needs");
@@ -100,6 +127,16 @@ void Guest::keep_versions_apart() {
     keeps_versions_apart = true;
 }
 
+void Guest::use_copy(const std::filesystem::path& file, const std::filesystem::path& copy) {
+    copies_of_adapters[std::filesystem::canonical(file)] = copy;
+}
+
+std::filesystem::path Guest::copy_of(const std::filesystem::path& file) {
+    std::error_code is_missing;
+    const auto copy = copies_of_adapters.find(std::filesystem::weakly_canonical(file, is_missing));
+    return copy == copies_of_adapters.end() ? file : copy->second;
+}
+
 Result<Guest::Adapter> Guest::adapter_in_object(const std::string& file) {
     if (!keeps_versions_apart) return Adapter::from(programs::load_shared_object(file));
     const Result<std::shared_ptr<DeferredObject>> object =
@@ -119,15 +156,34 @@ Guest::Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource sou
 }
 
 Result<std::shared_ptr<Guest>> Guest::open(const std::string& file, Terms terms) {
-    const Result<Bytes> content = read_file(file);
+    const Result<Bytes> content = read_file(copy_of(file));
     if (!content && manifest_of("@" + file))
         return about("--raft", fmt::format("there is no file {0}; did you mean '@{0}'?", file));
     if (!content) return content.errors();
-    const Result<Adapter> raft = adapter_in_object(file);
+    const Result<Adapter> raft = adapter_in_object(copy_of(file));
     if (!raft) return raft.errors();
-    return std::shared_ptr<Guest>(
-        new Guest(raft.value(), digits_of(hash_text(as_text(ByteView(content.value())))),
-                  {.file = file}, terms));
+    std::shared_ptr<Guest> guest(new Guest(raft.value(),
+                                           digits_of(hash_text(as_text(ByteView(content.value())))),
+                                           {.file = file}, terms));
+    guest->raft_.has_only_one_server = guest->is_example_of_one_server();
+    return guest;
+}
+
+// The example that `init` writes in C works only with one server. A setting for that would outlive
+// the example, and so might its name. So this also asks whether it still commits without its peer.
+bool Guest::is_example_of_one_server() {
+    if (raft_.adapter().name() != "example (not your Raft)") return false;
+    const auto run_two_servers = [this](const programs::Assignment&) {
+        SendCounter counter;
+        scenarios::RunOptions options;
+        options.consensus = factory();
+        options.guest = &raft_;
+        options.recording = &counter;
+        const auto scenario = scenarios::parse("nodes 2\nliveness off\nwait 1s\n", "");
+        const bool has_committed = run(scenario.value(), options).figures.committed > 0;
+        return has_committed && counter.sent == 0 ? Bytes{1} : Bytes();
+    };
+    return !programs::outcome_alone(run_two_servers, {0, 1, [] { return false; }}).answer.empty();
 }
 
 Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const BuildRequest& request,
@@ -161,10 +217,11 @@ Result<std::shared_ptr<Guest>> Guest::build(const std::string& name, const Build
 
 Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms terms,
                                             const std::string& directory) {
-    const std::string whole =
-        directory == "." ? command
-                         : fmt::format("cd {} && {}", shell_word("./" + directory), command);
-    const Result<const ww_raft*> raft = programs::open_pipe(whole);
+    const std::string opening =
+        directory == "." ? "" : fmt::format("cd {} && ", shell_word("./" + directory));
+    const std::string whole = opening + command;
+    const Result<const ww_raft*> raft =
+        programs::open_pipe(opening + with_copies(command, directory), whole);
     if (!raft) return raft.errors();
     return std::shared_ptr<Guest>(
         new Guest({raft.value()}, hash_of_files_in(command, directory), {.command = whole}, terms));
@@ -173,6 +230,8 @@ Result<std::shared_ptr<Guest>> Guest::start(const std::string& command, Terms te
 kv::ConsensusFactory Guest::factory() {
     return [this, create = raft_.factory()](const raft::Settings& settings) {
         if (old_version_ != nullptr) programs::Child::forbid_shared_memory();
+        // A shared object, or a program in our memory, makes this worker a process of the base.
+        if (watch_ != nullptr && old_version_ == nullptr) watch_->begin();
         load();
         return settings.mixes_versions ? server_of_mixed_cluster(settings) : create(settings);
     };
@@ -186,7 +245,7 @@ void Guest::load() {
 
 void Guest::save_coverage(const std::string& folder) const {
     if (is_program()) return programs::save_coverage(folder);
-    const auto file = built_ ? built_->file : std::filesystem::absolute(source_.file);
+    const auto file = built_ ? built_->file : std::filesystem::absolute(copy_of(source_.file));
     void* object = dlopen(file.c_str(), RTLD_NOW | RTLD_NOLOAD);
     const auto save =
         reinterpret_cast<int (*)(const char*)>(dlsym(object, "whitewater_save_coverage"));

@@ -1,12 +1,14 @@
 // The Raft that --raft or --raft-command names, to be tested instead of our own.
 #pragma once
 
+#include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "scenarios/adapters/shared_object.hpp"
+#include "scenarios/adapters/transport/file_watch.hpp"
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/report/saved/saved_options.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
@@ -17,6 +19,10 @@
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
+
+// Returns the files that the words of a command name, such as the script of an interpreter.
+std::vector<std::filesystem::path> files_named_by(const std::string& command,
+                                                  const std::filesystem::path& directory);
 
 class Guest {
   public:
@@ -35,6 +41,11 @@ class Guest {
     // From now on, only workers load shared objects, so that two versions of a Raft share nothing.
     // That isn't the default, because it costs each worker about a millisecond.
     static void keep_versions_apart();
+
+    // From now on, open() and start() run `copy` wherever they are told to run `file`.
+    static void use_copy(const std::filesystem::path& file, const std::filesystem::path& copy);
+    // Returns that copy, or else the file itself.
+    static std::filesystem::path copy_of(const std::filesystem::path& file);
 
     // Opens a shared object with an adapter. Returns an error if there is none, or if it was built
     // for a newer whitewater.h.
@@ -95,6 +106,7 @@ class Guest {
   private:
     struct Adapter;
     static Result<Adapter> adapter_in_object(const std::string& file);
+    bool is_example_of_one_server();
 
     Guest(const Adapter& adapter, std::string hash, scenarios::RaftSource source, Terms terms);
 
@@ -109,6 +121,7 @@ class Guest {
     scenarios::RaftSource source_;
     std::string option_;
     std::optional<BuiltAdapter> built_;
+    std::shared_ptr<const programs::FileWatch> watch_ = programs::FileWatch::of_scope();
     DeferredObject::Loader loader_ = programs::load_shared_object;
 
     // Only with an old version.

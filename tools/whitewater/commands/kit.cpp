@@ -95,7 +95,8 @@ int print_adapter(const std::filesystem::path& file) {
     const Guest& guest = *options.guest;
     Json adapter;
     if (!guest.is_program())
-        adapter["file"] = guest.built() ? guest.built()->file : folder / guest.source().file;
+        adapter["file"] =
+            guest.built() ? guest.built()->file : Guest::copy_of(folder / guest.source().file);
     else if (guest.built())
         adapter["command"] = shell_word(guest.built()->file);
     else

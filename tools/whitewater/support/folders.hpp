@@ -15,6 +15,11 @@ namespace whitewater::tools {
 // prefix. The first also works if the installed files were moved, and in a build.
 std::filesystem::path installed_folder(const char* name);
 
+// Returns true if `path` is `folder`, or lies below it. It compares only the names.
+inline bool is_within(const std::filesystem::path& path, const std::filesystem::path& folder) {
+    return (path / "").native().starts_with((folder / "").native());
+}
+
 // Returns true for a path that ends in a name such as lost+found, __MACOSX, or ._a.scenario.
 bool is_system_junk(const std::string& path);
 

@@ -31,7 +31,6 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
         restart([main["__spec__"].name if main["__spec__"] else sys.argv[0], *sys.argv[1:]])
     hello = encode_hello(checked.instance("the second argument of serve()", raft, Raft))
     check_methods(adapter, raft)
-    refuse_modules_of_change()
     _guards.install_for_runs()
     gc.disable()  # a finalizer of one server must not run while another one does
     gc.freeze()
@@ -46,19 +45,6 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
                 serve_run(adapter, raft, fields)
             except BaseException as error:  # asyncio lets SystemExit through
                 crash(error)
-
-
-def refuse_modules_of_change() -> None:
-    """Ends a base that has imported the changed library, as an editable install makes it do."""
-    change, copies = os.environ.get("WHITEWATER_CHANGE"), os.environ.get("WHITEWATER_COPIES")
-    if not os.getcwd().startswith(f"{copies}/"):
-        return
-    for name, module in list(sys.modules.items()):
-        file = os.path.realpath(getattr(module, "__file__", None) or os.devnull)
-        is_shared = name.partition(".")[0] == "whitewater" or "-packages/" in file
-        if file.startswith(f"{change}/") and not file.startswith(f"{copies}/") and not is_shared:
-            sys.exit(f"the older version has imported {file}, which belongs to the change; put the "
-                     "library's folder into PYTHONPATH in whitewater.toml, as a relative path")
 
 
 def answer_question(raft: Raft, letter: bytes, fields: Fields) -> None:

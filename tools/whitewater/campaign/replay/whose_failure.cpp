@@ -11,6 +11,7 @@
 #include "tools/whitewater/campaign/save/first_difference.hpp"
 #include "tools/whitewater/campaign/trials/trials.hpp"
 #include "tools/whitewater/campaign/versions/base.hpp"
+#include "tools/whitewater/campaign/versions/project_build.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/support/progress.hpp"
 

@@ -140,6 +140,9 @@ Result<Swarm> swarm_of(const ScenarioText& file, const Plan& plan,
     if (options.guest == nullptr) return swarm;
 
     const scenarios::GuestRaft& raft = options.guest->raft();
+    if (raft.has_only_one_server && plan.is_swarm &&
+        swarm.fixed.insert(scenarios::Setting::nodes).second)
+        swarm.base.setup.nodes = 1;
     // The swarm will add upgrades, so the file and the options have to suit both versions.
     Scenario probe = swarm.base;
     if (plan.is_swarm && raft.mixed() != nullptr)

@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <chrono>
 #include <cstdlib>
@@ -16,8 +15,11 @@
 
 #include "tools/whitewater/adapters/build/build_cache.hpp"
 #include "tools/whitewater/adapters/guest.hpp"
+#include "tools/whitewater/campaign/versions/altered_files.hpp"
+#include "tools/whitewater/campaign/versions/project_build.hpp"
 #include "tools/whitewater/campaign/versions/project_copy.hpp"
 #include "tools/whitewater/support/files.hpp"
+#include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/interrupt.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
@@ -26,28 +28,13 @@
 namespace whitewater::tools {
 
 namespace fs = std::filesystem;
+using programs::FileWatch;
 using scenarios::Project;
 using scenarios::RaftSource;
 
 namespace {
 
-// Keeps an older version from running the code of the change. Each new bug would look pre-existing.
-
 const std::chrono::system_clock::time_point start_of_command = std::chrono::system_clock::now();
-
-std::vector<std::string> libraries_of_both(const Guest& change, const Guest& base) {
-    if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
-    std::vector<std::string> shared;
-    std::error_code ignored;
-    for (const std::string& file : change.deferred_object()->libraries())
-        for (const std::string& other : base.deferred_object()->libraries())
-            if (fs::equivalent(file, other, ignored)) shared.push_back(file);
-    return shared;
-}
-
-bool is_within(const fs::path& path, const fs::path& folder) {
-    return (path / "").native().starts_with((fs::weakly_canonical(folder) / "").native());
-}
 
 // Goes by the time of the inode, because an installation may preserve that of the content.
 bool has_changed_since_start(const std::string& file) {
@@ -68,14 +55,6 @@ void hide_repository_from_cache() {
     ::setenv(variable, (others == nullptr ? cache : cache + ":" + others).c_str(), 1);
 }
 
-// Tells the programs that start from now on where the change and its copies are. Only an
-// interpreter knows what it has loaded, so the kit for Python checks that an older version has none
-// of them.
-void announce_change(const fs::path& folder) {
-    ::setenv("WHITEWATER_CHANGE", fs::weakly_canonical(folder).c_str(), 1);
-    ::setenv("WHITEWATER_COPIES", fs::weakly_canonical(BuildCache::folder()).c_str(), 1);
-}
-
 // Returns shell code that points each variable that names a path of the change, as CI_PROJECT_DIR
 // does, at that path in the copy, if the copy has it.
 std::string variables_for_copy(const fs::path& folder, const ProjectCopy& copy) {
@@ -88,38 +67,26 @@ std::string variables_for_copy(const fs::path& folder, const ProjectCopy& copy) 
         if (!value.is_absolute() || name == "HOME" || name == "PWD") continue;
         const fs::path below = fs::relative(value, folder, ignored);
         const fs::path in_copy = fs::weakly_canonical(copy.folder() / below, ignored);
-        if (!below.empty() && is_within(in_copy, copy.top()) && fs::exists(in_copy, ignored))
+        if (!below.empty() && is_within(in_copy, fs::weakly_canonical(copy.top())) &&
+            fs::exists(in_copy, ignored))
             code += fmt::format("export {}\n",
                                 shell_word(fmt::format("{}={}", name, in_copy.string())));
     }
     return code;
 }
 
-// Returns a symbolic link among the files that leads into `folder`, or else an empty string.
-std::string link_into(const fs::path& folder, const CopyPlan& files) {
-    for (const auto& [name, file] : files)
-        if (fs::is_symlink(file) && fs::read_symlink(file).is_absolute() &&
-            is_within(fs::weakly_canonical(file), folder))
-            return name;
-    return {};
-}
-
-// Returns a shared library in `folder` that both versions would load, or else an empty string. That
-// happens if LD_LIBRARY_PATH leads the base to the change's libraft.so.
-std::string shared_library_in(const fs::path& folder, const Guest& change, const Guest& base) {
-    std::error_code ignored;
-    for (const std::string& file : libraries_of_both(change, base))
-        if (is_within(fs::weakly_canonical(file, ignored), folder)) return file;
-    return {};
-}
-
 // Returns a shared library that both versions would load, and that has changed since this command
 // began, or else an empty string. That happens if both builds install to one place.
 std::string rebuilt_file_of_both(const Guest& change, const Guest& base) {
+    if (change.deferred_object() == nullptr || base.deferred_object() == nullptr) return {};
     // The cache has one file for two builds that give the same bytes.
-    const fs::path cache = fs::absolute(BuildCache::folder()) / "";
-    for (const std::string& file : libraries_of_both(change, base))
-        if (!file.starts_with(cache.native()) && has_changed_since_start(file)) return file;
+    const fs::path cache = fs::absolute(BuildCache::folder());
+    std::error_code ignored;
+    for (const std::string& file : change.deferred_object()->libraries())
+        for (const std::string& other : base.deferred_object()->libraries())
+            if (fs::equivalent(file, other, ignored) && !is_within(file, cache) &&
+                has_changed_since_start(file))
+                return file;
     return {};
 }
 
@@ -191,19 +158,54 @@ class BaseOpener {
         return mistake(why_unknown());
     }
 
-    // Returns the changed Raft's sources: the library's checkout, or else the project's folder.
-    const fs::path& folder() const { return folder_; }
-
     Diagnostic mistake(const std::string& message) const {
         return about(std::string(use_.option), message);
     }
 
   private:
-    // Opens a shared object or, if the changed version is a command, starts a program.
+    // Opens a shared object or, if the changed version is a command, starts a program. Nobody knows
+    // which of the project's files belong to such a program, so it isn't watched.
     OpenedRaft open_file() const {
-        if (change_.command.empty() || programs::is_shared_object(name_))
-            return Guest::open(name_, terms_);
-        return Guest::start(shell_word(fs::path(".") / name_), terms_);
+        if (!change_.command.empty() && !programs::is_shared_object(name_))
+            return Guest::start(shell_word(fs::path(".") / name_), terms_);
+        // The libraries beside it are its own, unless the change's adapter is there, too. An
+        // upgrade from the very same file is a fair test of restarts.
+        const fs::path beside = fs::canonical(name_).parent_path();
+        std::error_code ignored;
+        if (fs::equivalent(name_, change_.file, ignored)) return Guest::open(name_, terms_);
+        const bool is_apart = !is_within(fs::weakly_canonical(change_.file), beside);
+        const FileWatch::Scope watch(
+            objection_to({folder_, {}, {}, {is_apart ? beside : fs::path(name_)}}));
+        return Guest::open(name_, terms_);
+    }
+
+    // Returns the folders of the change that correspond to the older version's `files`.
+    BaseFiles change_like(const BaseFiles& files) const {
+        const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
+        const bool is_whole_repository = !files.commit.empty() || !files.below.empty();
+        return top && is_whole_repository ? BaseFiles{*top, path_below_top(folder_)}
+                                          : BaseFiles{folder_};
+    }
+
+    FileWatch::Objection objection_to(AlteredFiles altered) const {
+        // A release with a bundled adapter has no code in the working directory.
+        if (changed_->built() && changed_->built()->manifest.is_shipped() &&
+            change_.checkout.empty())
+            return {};
+        return [altered = std::move(altered), noun = use_.noun](const fs::path& file) {
+            if (!altered.contains(file)) return std::string();
+            return fmt::format(
+                "{} would use {}, which belongs to the change; make all paths into the project "
+                "relative, also in links and in the environment, and keep tools in a hidden folder",
+                noun, file.string());
+        };
+    }
+
+    // Returns the objection for an older version that is built in `top`, which is `files.top` or a
+    // copy of it. It may borrow the change's `adapter`.
+    FileWatch::Objection objection_for(const BaseFiles& files, const fs::path& top,
+                                       const std::string& adapter = "") const {
+        return objection_to({change_like(files).top, top, files_of(files), {files.top, adapter}});
     }
 
     // Opens the base at a commit. If that can't be built, an earlier release may take its place.
@@ -230,7 +232,7 @@ class BaseOpener {
             print_err("there is no release to fall back to; 'git fetch --tags' may fetch one\n");
         tags.resize(std::min(tags.size(), most_tries));
         for (const std::string& tag : tags) {
-            if (is_interrupted()) break;
+            if (is_interrupted() || !FileWatch::breach().empty()) break;
             print_err("the base {} can't be built; trying the release {}\n", name_, tag);
             // The prefix keeps a branch of the same name from being taken for the tag.
             const std::string release = commit_named("refs/tags/" + tag, folder_).value_or("");
@@ -244,11 +246,7 @@ class BaseOpener {
 
     // Adds the folders with the sources of both versions to `base`, so that they can be compared.
     Result<Base> with_sources(Result<Base> base, const BaseFiles& files) const {
-        const std::optional<std::string> top = git_output(folder_, "rev-parse --show-toplevel");
-        const bool is_whole_repository = !files.commit.empty() || !files.below.empty();
-        BaseFiles change{folder_};
-        if (top && is_whole_repository) change = {*top, path_below_top(folder_)};
-        if (base) base.value().sources = {files, change};
+        if (base) base.value().sources = {files, change_like(files)};
         return base;
     }
 
@@ -297,8 +295,8 @@ class BaseOpener {
 
     // Builds and opens the Raft in the files of the older version. A library's checkout only needs
     // an adapter. Any other project is copied to the cache and built there, by its own
-    // whitewater.toml if it has one, so that the build can't touch the user's files. Fails if the
-    // base would run code of the changed version, because the comparison would then mean nothing.
+    // whitewater.toml if it has one, so that the build can't touch the user's files. Its build
+    // and its adapter are watched, because the comparison means nothing if they use the change.
     OpenedRaft open_in(const BaseFiles& files) const {
         const fs::path own_file = files.folder() / scenarios::project_file;
         const bool has_project = fs::exists(own_file);
@@ -309,10 +307,6 @@ class BaseOpener {
 
         Result<Project> base_project = has_project ? scenarios::read_project(own_file) : project_;
         if (!base_project) return base_project.errors();
-        if (names_absolute_path_in(folder_, base_project.value()))
-            return about(
-                fs::weakly_canonical(folder_),
-                fmt::format("{} names this folder of the change; use relative paths", use_.noun));
         // If the version to compare with has no whitewater.toml, it is older than the adapter. It
         // then borrows the adapter of the changed version.
         CopyPlan plan = files_of(files);
@@ -327,13 +321,11 @@ class BaseOpener {
                       (files.below / scenarios::project_file).string());
             add_missing_adapter(folder_, files.below, plan);
         }
-        if (const std::string link = link_into(folder_, plan); !link.empty())
-            return mistake(fmt::format("its link {} leads to the change; make it relative", link));
         const ProjectCopy copy(plan, files.below, base_project.value().build.text,
                                ProjectCopy::Purpose::base);
         // A whole copy comes from the cache, where an earlier command has built and opened it.
         if (base_project.value().build && !copy.is_whole())
-            if (const auto error = build(copy)) return *error;
+            if (const auto error = build(files, copy)) return *error;
         // A project's relative paths start at its file, so this makes them point into the copy.
         base_project.value().file = copy.folder() / scenarios::project_file;
         const RaftSource raft = raft_of(base_project.value());
@@ -342,8 +334,12 @@ class BaseOpener {
         // open_library() can fall back to other adapters if the base's own doesn't fit.
         const bool is_built_library =
             is_library_ && names_library(raft.file) && !(raft.checkout + raft.version).empty();
+        const auto open_watched = [&] {
+            const FileWatch::Scope watch(objection_for(files, copy.top()));
+            return open_raft_of(base_project.value(), terms_);
+        };
         OpenedRaft guest =
-            is_built_library ? open_library(raft) : open_raft_of(base_project.value(), terms_);
+            is_built_library ? open_library(raft, files, copy.top()) : open_watched();
         if (!guest) return guest;
         // This comes before the copy counts as built, so that the next command notices it, too.
         if (const std::string file = rebuilt_file_of_both(*changed_, *guest.value()); !file.empty())
@@ -355,19 +351,22 @@ class BaseOpener {
         return guest;
     }
 
-    std::optional<Diagnostic> build(const ProjectCopy& copy) const {
+    std::optional<Diagnostic> build(const BaseFiles& files, const ProjectCopy& copy) const {
         print_err("building {} in {}\n", use_.noun, copy.folder().string());
-        const std::string adapter = content_of(change_.file);
-        if (const BuildOutcome outcome = copy.build(variables_for_copy(folder_, copy)); !outcome)
+        const std::string adapter = content_of(Guest::copy_of(change_.file));
+        const auto build_watched = [&] {
+            const FileWatch::Scope watch(objection_for(files, copy.top()));
+            return copy.build(variables_for_copy(folder_, copy));
+        };
+        if (const BuildOutcome outcome = build_watched(); !outcome)
             return mistake(fmt::format("its build failed in {}{}; name one that builds{}",
                                        copy.folder().string(), outcome.places_text(),
                                        use_.way_out));
         // Build the changed version again. If both builds install to one place, the older version
         // has just overwritten it, and the test would never run the change.
-        if (project_.build && !run_build(project_.build.text, folder_))
-            return project_.build.mistake("this command failed");
+        if (auto error = build_project(project_)) return error;
         // That doesn't help if they share object files, which now look up to date.
-        const std::string rebuilt = content_of(change_.file);
+        const std::string rebuilt = content_of(Guest::copy_of(change_.file));
         if (rebuilt != adapter &&
             rebuilt == content_of(copy.folder() / fs::proximate(change_.file, folder_)))
             return project_.build.mistake(
@@ -383,24 +382,30 @@ class BaseOpener {
         const fs::path adapter = fs::proximate(change_.file, folder_);
         const bool has_adapter = !adapter.string().starts_with("..") &&
                                  fs::exists(files.folder() / adapter / "library.json");
-        if (!has_adapter) return open_library({.file = change_.file, .checkout = files.folder()});
+        if (!has_adapter)
+            return open_library({.file = change_.file, .checkout = files.folder()}, files,
+                                files.top);
         // A builder may write into its adapter's folder.
         const ProjectCopy copy(files_of(files), files.below, "", ProjectCopy::Purpose::base);
-        OpenedRaft guest =
-            open_library({.file = copy.folder() / adapter, .checkout = copy.folder()});
+        OpenedRaft guest = open_library(
+            {.file = copy.folder() / adapter, .checkout = copy.folder()}, files, copy.top());
         if (guest) copy.mark_whole();
         return guest;
     }
 
     // Builds the older version of the library with the first adapter that fits. A pull request may
     // repair the project's adapter, or be the one that has copied the shipped adapter to port it.
-    OpenedRaft open_library(const RaftSource& raft) const {
-        const BuildRequest request{raft.version, raft.checkout};
-        OpenedRaft guest = Guest::build(raft.file, request, terms_);
+    OpenedRaft open_library(const RaftSource& raft, const BaseFiles& files,
+                            const fs::path& top) const {
+        const auto build_with = [&](const std::string& adapter) {
+            const FileWatch::Scope watch(objection_for(files, top, adapter));
+            return Guest::build(adapter, {raft.version, raft.checkout}, terms_);
+        };
+        OpenedRaft guest = build_with(raft.file);
         for (const std::string& adapter : {change_.file, shipped_original_of(change_.file)}) {
             if (guest || adapter.empty() || adapter == raft.file) continue;
             print_err("that adapter doesn't fit {}; trying {}\n", use_.noun, adapter);
-            guest = Guest::build(adapter, request, terms_);
+            guest = build_with(adapter);
         }
         return guest;
     }
@@ -434,8 +439,7 @@ class BaseOpener {
     const fs::path folder_ = fs::absolute(is_checkout_ ? change_.checkout : project_.path_of("."));
 };
 
-// Opens an older version, and checks that it doesn't load a shared library of the changed one.
-// Otherwise both would run the same code, and each new bug would look old.
+// Opens an older version. If it has asked for a file of the change, that explains any other error.
 Result<Base> open_older(const std::string& name, const Project& project,
                         const SimulationOptions& options, const VersionUse& use) {
     const BaseOpener opener(name, project, options, use);
@@ -443,22 +447,15 @@ Result<Base> open_older(const std::string& name, const Project& project,
         return opener.mistake("Whitewater's own Raft has no other version; name yours with --raft");
     try {
         hide_repository_from_cache();
-        announce_change(opener.folder());
         Result<Base> base = opener.open();
-        if (!base) return base;
+        if (const std::string breach = FileWatch::breach(); !breach.empty())
+            return opener.mistake(breach);
         const Guest& change = *options.guest;
-        const Guest& older = *base.value().guest;
-        // An upgrade from the very same file is a fair test of restarts.
-        std::error_code ignored;
-        const bool is_meant_to_share = fs::equivalent(name, change.source().file, ignored);
-        const std::string shared_library = shared_library_in(opener.folder(), change, older);
-        if (!shared_library.empty() && !is_meant_to_share)
-            return opener.mistake(
-                fmt::format("{} would run {}, too; find it through $ORIGIN, or link it statically",
-                            use.noun, shared_library));
         // Workers load the change later, and the user may have built it again by then.
         if (change.deferred_object() != nullptr) change.deferred_object()->hold_file();
         return base;
+    } catch (const programs::BreachOfWatch& breach) {
+        return opener.mistake(breach.what());
     } catch (const std::system_error& error) {
         return opener.mistake(
             fmt::format("cannot copy {} to {}: {}; XDG_CACHE_HOME chooses another folder", use.noun,
@@ -467,14 +464,6 @@ Result<Base> open_older(const std::string& name, const Project& project,
 }
 
 }  // namespace
-
-bool names_absolute_path_in(const fs::path& folder, const Project& project) {
-    const std::string path = (fs::weakly_canonical(folder) / "").string();
-    const std::array values{project.build.text, project.command.text, project.raft.text};
-    return std::any_of(values.begin(), values.end(), [&path](const std::string& value) {
-        return value.contains(path) && !names_library(value);
-    });
-}
 
 Project project_for_raft(const RaftSource& raft) {
     Project project;

@@ -28,10 +28,6 @@ struct Base {
     bool is_unchanged_head = false;  // the base is HEAD, and no tracked file has changed
 };
 
-// Returns true if the project's settings have an absolute path into the folder. A copy of the
-// project would then build or run the original files.
-bool names_absolute_path_in(const std::filesystem::path& folder, const scenarios::Project& project);
-
 // Returns a project that names this Raft and has no `build`, as if ./whitewater.toml said only
 // that.
 scenarios::Project project_for_raft(const scenarios::RaftSource& raft);

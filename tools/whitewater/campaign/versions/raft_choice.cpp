@@ -13,6 +13,7 @@
 #include "sim/trace/files/file.hpp"
 #include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
+#include "tools/whitewater/campaign/versions/project_build.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/input.hpp"
 #include "tools/whitewater/support/output/print.hpp"
@@ -187,14 +188,6 @@ bool uses_raft_of_project(const Parsed& parsed) {
     return !names_raft(parsed) && !parsed.has("raft-source") && !parsed.has("raft-version");
 }
 
-std::optional<Diagnostic> build_project(const Project& project) {
-    if (!project.build) return std::nullopt;
-    print_err_lines(project.build.text + "\n");
-    const BuildOutcome build = run_build(project.build.text, project.path_of("."));
-    if (build) return std::nullopt;
-    return project.build.mistake("this command failed" + build.places_text());
-}
-
 // Runs the project's `build`, and opens its Raft, as if the command line named it. Another Raft on
 // the command line replaces the project's, and skips the build. --raft-source and --raft-version
 // replace only the library's version. If the file has chosen all of it, an error names its line.
@@ -203,6 +196,7 @@ std::vector<Diagnostic> open_raft_of(const Project& project, Parsed parsed,
     if (!names_raft(parsed) || spells_out_raft_of(project, parsed))
         if (const auto error = build_project(project)) return {*error};
     if (names_raft(parsed)) return open_named_raft(parsed, options);
+    if (const auto error = lack_of_raft_in(project); error && !plants_bug(parsed)) return {*error};
     const bool is_chosen_by_file = uses_raft_of_project(parsed);
     const scenarios::RaftSource source = raft_of(project);
     // `parsed` is a copy, so the caller can still tell what the user has typed.

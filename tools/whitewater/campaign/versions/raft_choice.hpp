@@ -29,8 +29,6 @@ std::vector<Diagnostic> read_options_over_project(const scenarios::Project& proj
 // Returns true unless the command line names another Raft, version, or checkout than the file.
 bool uses_raft_of_project(const Parsed& parsed);
 
-// Runs the project's `build`, if it has one.
-std::optional<Diagnostic> build_project(const scenarios::Project& project);
 // Builds and opens the file's Raft, or opens the one that the command line names.
 std::vector<Diagnostic> open_raft_of(const scenarios::Project& project, Parsed parsed,
                                      SimulationOptions& options);

@@ -44,6 +44,12 @@ Result<CountingBuild> build_library_for_counting(const SimulationOptions& option
     return CountingBuild{guest.value(), *guest.value()->built()};
 }
 
+bool names_absolute_path_in(const fs::path& folder, const scenarios::Project& project) {
+    const std::string path = (fs::weakly_canonical(folder) / "").string();
+    return (project.build.text + " " + project.command.text + " " + project.raft.text)
+        .contains(path);
+}
+
 // Returns the only ChangedFile::language that such an adapter can count.
 std::string language_of_adapter(const Guest& guest) {
     if (guest.is_program()) return "go";

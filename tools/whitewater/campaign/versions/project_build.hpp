@@ -1,0 +1,15 @@
+// Runs a project's `build`, so that a command tests exactly what that has produced.
+#pragma once
+
+#include <optional>
+
+#include "scenarios/triage/project/project.hpp"
+
+namespace whitewater::tools {
+
+// Runs the `build`, if there is one, while no other command builds this project. Fails unless it
+// accounts for the adapter that the project names. From then on, this command runs its own copy of
+// that adapter, so later builds can't disturb it.
+std::optional<Diagnostic> build_project(const scenarios::Project& project);
+
+}  // namespace whitewater::tools
