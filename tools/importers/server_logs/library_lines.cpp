@@ -34,6 +34,15 @@ LogText id_before(LogText text, LogText mark) {
     return is_in_word ? "" : text.substr(rest.size());
 }
 
+// Returns the ID in "newRaft 1 [peers: ...]", or "". An application may log that word, too, as in
+// "newRaft settings[]".
+LogText restarted_id(LogText message) {
+    const LogText rest = word_after(message, "newRaft ", "");
+    const std::size_t length = rest.find_first_not_of("0123456789abcdef");
+    return length == LogText::npos || rest.substr(length).starts_with(" [") ? rest.substr(0, length)
+                                                                            : "";
+}
+
 // Returns the 5 of term=5, "term":5, \"term\":\"5\", "term 5", or term5; or else "".
 LogText value_of_key(LogText text, LogText key) {
     for (std::size_t start = text.find(key); start != LogText::npos;
@@ -172,7 +181,7 @@ bool LibraryLineReader::take(LogText line) {
     const std::string message = as_etcd_message(line_);
     // Keep a change of role whose ID can't be read, so that take_etcd() reports the damage.
     if (!is_hashicorp && !is_known_message(message) && etcd_role(message).empty() &&
-        !message.contains("newRaft "))
+        restarted_id(message).empty())
         return false;
     // Only one message per line is read, so a second one could hide a violation.
     for (const LogText mark : {"became ", "entering ", "Completed transition"})
@@ -198,7 +207,7 @@ bool LibraryLineReader::take(LogText line) {
 void LibraryLineReader::take_etcd(ServerEvent event, LogText message) {
     // "newRaft" means that the server has restarted. The "became follower" just before it already
     // belongs to the new start, and may have a lower term than before the crash.
-    if (const LogText id = word_after(message, "newRaft "); !id.empty()) {
+    if (const LogText id = restarted_id(message); !id.empty()) {
         event.server = file_.server_named(std::string(id));
         if (ServerEvent* before = file_.before(event)) before->follows_gap = true;
         servers_[{event.server, event.group}].term_decreases = 0;

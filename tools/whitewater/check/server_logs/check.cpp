@@ -90,9 +90,16 @@ void print_ignored(const ServerLogs& logs, const ServerLogVerdict& judged) {
     if (logs.index_shift > 0) style += ", with indexes from 0";
     print_out("  read as server logs{}; ignored {}\n", style,
               fmt::format("{}", fmt::join(parts, ", ")));
-    for (const IgnoredInLogs& doubt : doubts_of(logs, judged))
-        print_out("  {} has {}; if it doesn't matter, add --ignore {}\n", place_of(doubt, logs),
-                  printable(doubt.what), printable(scenarios::shell_word(doubt.name)));
+    // Ignoring confirms the verdict as read. After a violation, it must be the first option that
+    // people see, because the other one, such as --field group=NAME, splits the logs.
+    for (const IgnoredInLogs& doubt : doubts_of(logs, judged)) {
+        const std::string what = place_of(doubt, logs) + " has " + printable(doubt.what);
+        const std::string name = printable(scenarios::shell_word(doubt.name));
+        if (judged.findings.is_empty())
+            print_out("  {}; if it doesn't matter, add --ignore {}\n", what, name);
+        else
+            print_out("  add --ignore {} if it doesn't matter that {}\n", name, what);
+    }
 }
 
 // Returns the field "ignored", in the same form as for a history.
