@@ -267,7 +267,7 @@ whitewater_script(project/killed project TIER ci
 
 # `check` reads logs and histories as other programs write them.
 set(properties PROPERTIES ENVIRONMENT WHITEWATER=${whitewater})
-foreach(part budgets empty_files groups histories logs replies spaces styles times)
+foreach(part budgets empty_files groups histories logs readings replies spaces styles times)
   whitewater_script(inputs/${part} inputs COMMAND ${commands}/check/${part}.py ${properties})
 endforeach()
 whitewater_script(inputs/real_etcd inputs TIER ci

@@ -15,8 +15,8 @@
 namespace whitewater::linearizability {
 
 // Which verdicts could be wrong because a reader ignored a part of the file: none, only "not
-// linearizable", or any.
-enum class Doubt : std::uint8_t { none, of_violation, of_any_verdict };
+// linearizable", only the others, or any.
+enum class Doubt : std::uint8_t { none, of_violation, of_pass, of_any_verdict };
 
 // A line, operation, or field of a history file that a reader doesn't use.
 struct Ignored {
@@ -217,7 +217,7 @@ struct Log {
 
     // If spaces that may be data were trimmed from the cells of a CSV table: the same operations,
     // but with those spaces in their keys and values.
-    std::shared_ptr<const Log> with_spaces{};
+    std::shared_ptr<Log> with_spaces{};
 };
 
 // The text of a file.

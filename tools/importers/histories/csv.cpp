@@ -197,14 +197,16 @@ RawCells Padding::cells_with_spaces(const RawCells& row) const {
 }
 
 // Returns the value of a cell. "1.0" is the integer 1, because pandas writes it so in a column that
-// has gaps.
+// has gaps. Like "True", it keeps its spelling, because the store may have seen only a text.
 Datum datum_of_cell(std::string_view cell, int line, std::size_t column) {
     if (cell.ends_with(".0")) {
         Datum whole = datum_of_word(cell.substr(0, cell.size() - 2), line, column);
         whole.text = cell;
         if (whole.kind == Datum::Kind::integer) return whole;
     }
-    return datum_of_word(cell, line, column);
+    Datum value = datum_of_word(cell, line, column);
+    if (value.kind == Datum::Kind::boolean && cell != to_text(value)) value.text = cell;
+    return value;
 }
 
 // A cursor that splits CSV text into rows and cells.
@@ -236,8 +238,7 @@ struct CsvRows {
         return store.keep(std::string_view(cell).substr(0, length));
     }
 
-    // Reads the cells up to the end of the row, and moves to the next row. A cell in brackets, such
-    // as the pair of a cas or a transaction, becomes a list if it is valid EDN.
+    // Reads the cells up to the end of the row, and moves to the next row.
     std::vector<Datum> take_row() {
         std::vector<Datum> cells;
         const int first_line = line;
@@ -246,13 +247,9 @@ struct CsvRows {
         for (const std::size_t size_at_row_start = text.size();; text.remove_prefix(1)) {
             const std::size_t column = size_at_row_start - text.size() + 1;
             const std::string_view from_cell = text;
-            Datum& cell = cells.emplace_back(datum_of_cell(take_cell(), first_line, column));
+            cells.push_back(datum_of_cell(take_cell(), first_line, column));
             raw_cells.push_back(from_cell.substr(0, from_cell.size() - text.size()));
             while (raw_cells.back().ends_with('\r')) raw_cells.back().remove_suffix(1);
-            if (cell.text.starts_with('[') && cell.text.ends_with(']')) {
-                Datum list;
-                if (DataParser(cell.text, Syntax::edn, store, first_line).next(list)) cell = list;
-            }
             if (!text.starts_with(separator)) break;
         }
         if (!text.empty()) text.remove_prefix(1);  // the line break
@@ -314,12 +311,11 @@ std::optional<Padding> padding_of(const CsvRows& table) {
     return padding;
 }
 
-// Returns those cells of the row that have one of `texts`, with that text. Leaves lists out,
-// because spaces around their brackets mean nothing.
+// Returns those cells of the row that have one of `texts`, with that text.
 std::vector<Datum> cells_with_texts(const std::vector<Datum>& row, const RawCells& texts) {
     std::vector<Datum> cells;
     for (std::size_t i = 0; i < row.size(); ++i)
-        if (!texts[i].empty() && row[i].kind != Datum::Kind::list)
+        if (!texts[i].empty())
             cells.push_back({Datum::Kind::text, row[i].line, row[i].column, 0, texts[i], {}});
     return cells;
 }

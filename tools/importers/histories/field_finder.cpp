@@ -39,6 +39,14 @@ bool is_blank(const Datum& value) {
            value.text.empty() && value.items.empty();
 }
 
+bool may_stand_for_nil(const Datum& value) {
+    std::string letters = in_lower_case(value.text);
+    std::erase_if(letters, [](char c) { return c == '_' || c == '-' || c == ' '; });
+    return value.kind == Datum::Kind::text &&
+           (letters.empty() || letters == "none" || letters == "missing" ||
+            has_any(letters, {"notfound", "nokey", "nosuchkey", "notexist"}));
+}
+
 Datum datum_of_word(std::string_view word, int line, std::size_t column) {
     const auto is = [word](std::string_view keyword) { return is_same_word(word, keyword); };
     const auto datum = [&](Datum::Kind kind, std::int64_t number, std::string_view text = {}) {

@@ -29,6 +29,9 @@ std::string standard_name_of(const Datum& value, const Renamings& renamings, IsW
 // Returns true for nil, "", [], and {}.
 bool is_blank(const Datum& value);
 
+// Returns true for a text such as "" or "NOT_FOUND", with which clients log a missing key.
+bool may_stand_for_nil(const Datum& value);
+
 // Returns the value that a word of CSV or logfmt stands for: nil, a boolean, a number, or a text.
 Datum datum_of_word(std::string_view word, int line, std::size_t column);
 

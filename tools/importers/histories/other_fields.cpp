@@ -1,6 +1,8 @@
 // Hashes the values of unknown fields, and guesses which of these fields hold times.
 #include "tools/importers/histories/other_fields.hpp"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 #include "tools/importers/histories/field_finder.hpp"
@@ -9,10 +11,13 @@
 namespace whitewater::linearizability {
 namespace {
 
-// Returns a hash that is quick for short values.
+// Returns a hash that is quick for short values, and the same for 7 and "7".
 std::uint64_t hash_of_field(const Datum& value) {
-    auto hash = static_cast<std::uint64_t>(value.integer) + 1;
-    for (const char c : value.text) hash = hash * 257 + static_cast<unsigned char>(c);
+    const fmt::format_int digits(value.integer);
+    auto hash = static_cast<std::uint64_t>(value.is_word() ? Datum::Kind::integer : value.kind);
+    for (const char c :
+         value.is_word() ? value.text : std::string_view(digits.data(), digits.size()))
+        hash = hash * 257 + static_cast<unsigned char>(c);
     for (const Datum& item : value.items) hash = hash * 65'599 + hash_of_field(item);
     return hash;
 }
@@ -45,17 +50,21 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
     if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});
     // Only if the event has no time of its own may this field be the missing time.
     if (!event_time && known->is_time) follow_time(*known, value, operation);
+    const bool has_failed = operation.ending.value_or(Ending::ok) != Ending::ok;
+    if (has_failed && is_read_operation(operation.f) && may_stand_for_nil(value))
+        return {harmless.kind, name, Doubt::of_pass, "may mean a missing key; log that as ok"};
     // Only calls, which have no ending yet, and successful ends are examined.
-    if (operation.ending.value_or(Ending::ok) != Ending::ok) return harmless;
+    if (has_failed) return harmless;
 
     UnknownField& field = known->field;
     if (field.values.size() <= operation.number)
         field.values.resize(operation.number + spare_slots);
     // The operation's first value counts. A hash is never 0, which means that there is no value.
     std::uint32_t& hash = field.values[operation.number];
-    if (hash == 0) hash = hash_of_value(value);
+    const Datum* inner = value.find("value");
+    if (hash == 0) hash = hash_of_value(inner != nullptr ? *inner : value);
     field.is_boolean = value.kind == Datum::Kind::boolean;
-    field.has_inner_value |= value.kind == Datum::Kind::map && value.find("value") != nullptr;
+    field.has_inner_value |= inner != nullptr;
     field.is_of_calls |= !operation.ending;
     if (!operation.ending) return harmless;
 

@@ -44,6 +44,14 @@ bool DataParser::next(Datum& datum) {
     return read(datum, 0);
 }
 
+std::optional<Datum> whole_value(std::string_view text, DataStore& store, int line) {
+    DataParser parser(text, Syntax::edn, store, line);
+    Datum value;
+    Datum other;
+    const bool is_whole = parser.next(value) && !parser.next(other) && !parser.error("");
+    return is_whole ? std::optional(value) : std::nullopt;
+}
+
 bool DataParser::next_event(Datum& datum) {
     items_.clear();
     lifetime_ = Lifetime::until_next_call;

@@ -116,4 +116,7 @@ class DataParser {
     int error_column_ = 0;
 };
 
+// Returns the value of EDN that makes up all of `text`, or nullopt. "[a][1]" is no such value.
+std::optional<Datum> whole_value(std::string_view text, DataStore& store, int line);
+
 }  // namespace whitewater::linearizability

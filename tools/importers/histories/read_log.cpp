@@ -185,7 +185,7 @@ Result<Log> read_logs(std::vector<NamedText> files, std::optional<Format> format
         dialect.keeps_spaces = true;
         // If this fails, as when only an end has a space in its key, the spaces can't be data.
         if (Result<Log> whole = read_in_any_scope(files, chosen.value(), dialect))
-            log.value().with_spaces = std::make_shared<const Log>(std::move(whole.value()));
+            log.value().with_spaces = std::make_shared<Log>(std::move(whole.value()));
     }
     const std::vector<Logged>& operations = log.value().operations;
     if (!format && chosen.value() == Format::porcupine &&

@@ -21,10 +21,14 @@ bool is_given(const Datum* value) {
     return value != nullptr && !is_blank(*value);
 }
 
+// Returns false for what Go writes in a field that nobody has set.
+bool is_nonzero(const Datum& value) {
+    return !is_blank(value) && as_flag(value) != false;
+}
+
 // Returns true if the field reports an error. {} does, because Go marshals most errors like that.
 bool is_error(const Datum* value) {
-    if (value != nullptr && value->kind == Datum::Kind::map) return true;
-    return is_given(value) && to_text(*value) != "0" && to_text(*value) != "false";
+    return value != nullptr && (value->kind == Datum::Kind::map || is_nonzero(*value));
 }
 
 // Returns false if the operation got no answer. Porcupine's users mark that with the largest int64.
@@ -78,20 +82,22 @@ std::optional<Diagnostic> RecordReader::take(const Datum& map) {
         const Datum* const input = has_client_id ? map.field("Input") : map.find("Input");
         if (input != nullptr) log.style = "porcupine-json";
     }
-    if (const Datum* f = take_operation_name(record_); is_given(f)) {
+    const Datum* f = take_operation_name(record_);
+    if (is_given(f))
         event.f = log.store->keep(standard_name_of(*f, dialect_.renamings, is_known_operation));
-        if (!f->is_word() && !is_known_operation(event.f))
-            return builder_.wrong(
-                *f, fmt::format("this history has codes for its operations; say what {0} "
-                                "and the others mean, as in --field get={0} or --field put={0}",
-                                event.f));
-    }
     if (const Datum* client = record_.take({"client", "p", "process", "client_id"})) {
         const std::optional<std::uint32_t> number = builder_.number_of_process(*client);
         if (!number) return builder_.wrong(*client, "the client should be a number or a name");
         event.process = *number;
+        has_client_ = true;
     }
     take_argument(event);
+    // In {"op":501,"f":"put"}, the number is no code for an operation.
+    if (is_given(f) && !f->is_word() && !is_known_operation(event.f))
+        for (const FieldFinder::Field& field : record_.fields())
+            if (!field.is_taken && is_known_operation(in_lower_case(field.value->text)))
+                return builder_.wrong(*f, fmt::format("{} is no operation; add --field op={}",
+                                                      event.f, field.name->text));
     const Datum* start = record_.take({"start", "call", "invoke", "begin", "start_time"});
     return start != nullptr ? take_operation(event, *start) : take_event(event);
 }
@@ -101,6 +107,13 @@ const Datum* RecordReader::data_of(const Datum* cell) const {
     for (const Datum& replacement : replacements_)
         if (cell != nullptr && cell->column == replacement.column) return &replacement;
     return cell;
+}
+
+// Returns the list that a cell of CSV holds, or else `value`. Only a cas and a transaction need
+// one. Any other cell stays a text, because parsing would make "[#1 a]" equal to "[#2 a]".
+Datum RecordReader::list_in(const Datum& value) const {
+    if (builder_.log().style != "csv" || !trimmed(value.text).starts_with('[')) return value;
+    return whole_value(value.text, *builder_.log().store, value.line).value_or(value);
 }
 
 // Sets the key and the value of `event` from the record. People call these fields by several names,
@@ -139,6 +152,7 @@ void RecordReader::take_argument(LoggedEvent& event) {
             builder_.log().store->keep(Datum::Items(pair.data(), pair.size()));
         event.value = {Datum::Kind::list, event.line, event.column, 0, {}, items};
     }
+    event.value = list_in(event.value);
 }
 
 // Returns the type of event that a word such as "ok" or "timeout" stands for, or nullopt. "false"
@@ -243,21 +257,31 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
     }
     const Datum* error = record_.take({"error", "err"});
     const bool has_error = is_error(error);
+    const bool is_read = is_read_operation(end.f);
     if (has_error && end.type == EventType::ok) {
         end.type = is_given(outcome) ? EventType::ok : EventType::info;
         take_error(*error, end);
+    } else if (has_error && is_read &&
+               (may_stand_for_nil(*error) || dialect_.meaning_of(*error) == "miss")) {
+        take_error(*error, end);  // many clients report a missing key as a failure
     }
-    if (is_given(outcome) && !has_error && (is_read_operation(end.f) || end.f == "cas") &&
+    if (is_read && end.type == EventType::info && !is_given(outcome) && !has_error) {
+        const auto* result = record_.find({"output.value", "result.value", "result", "output"});
+        if (is_nonzero(end.value) || (result != nullptr && is_nonzero(*result->value)))
+            builder_.ignore({Ignored::Kind::assumption, "unanswered", Doubt::of_pass,
+                             "is a read that shows a value, but lacks its end or its outcome"},
+                            end.line);
+    }
+    if (is_given(outcome) && !has_error && (is_read || end.f == "cas") &&
         standard_name_of(*outcome, dialect_.renamings, event_type) == "false")
-        builder_.ignore({Ignored::Kind::assumption, "false", Doubt::of_any_verdict,
-                         "has the outcome false, which may be a timeout (--field info=false), a "
-                         "missing key (ok=false), or a cas that found another value "
-                         "(ok=false,swapped=NAME)",
-                         "",
-                         builder_.log().store->keep(fmt::format(
-                             "--field info=false\n--field ok=false\n--field ok=false,swapped={}",
-                             name_of_field(outcome)))},
-                        end.line);
+        builder_.ignore(
+            {Ignored::Kind::assumption, "false", Doubt::of_any_verdict,
+             "has the outcome false, which may be a missing key, a cas that found "
+             "another value, or a timeout",
+             "",
+             builder_.log().store->keep(fmt::format(
+                 "--field ok=false,swapped={}\n--field info=false", name_of_field(outcome)))},
+            end.line);
     else if (end.type == EventType::info)
         builder_.ignore({Ignored::Kind::assumption, "unknown outcome"}, end.line);
     return std::nullopt;
@@ -279,7 +303,8 @@ void RecordReader::take_error(const Datum& error, LoggedEvent& end) {
     const auto type = error.kind == Datum::Kind::boolean ? std::nullopt : type_of(error);
     end.type = type == EventType::ok ? EventType::ok : EventType::info;
     if (type || !may_be_answer) return;
-    builder_.ignore({Ignored::Kind::field, name_of_field(&error), Doubt::of_any_verdict,
+    builder_.ignore({Ignored::Kind::field, name_of_field(&error),
+                     is_read_operation(end.f) ? Doubt::of_pass : Doubt::of_any_verdict,
                      "may be an answer, such as a missing key (--field miss=TEXT)", "error",
                      builder_.log().store->keep(fmt::format(
                          "--field miss={0}\n--field info={0}\n--field ok={0}", text_of(error)))},
@@ -342,7 +367,8 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
     end.is_mismatch |= is_given(swapped) && swapped->integer == 0;
     // In a cas that didn't swap, a pair only repeats the arguments, and nil is an empty cell.
     // Neither is the value that the cas found.
-    if (end.is_mismatch && (end.value.is_list_of(2) || end.value.is_nil())) end.has_value = false;
+    if (end.is_mismatch && (list_in(end.value).is_list_of(2) || end.value.is_nil()))
+        end.has_value = false;
     if (is_given(result) && result != swapped) {
         const std::optional<EventType> as_outcome = type_of(*result);
         const bool may_be_outcome =
@@ -350,16 +376,19 @@ std::optional<Diagnostic> RecordReader::take_result(LoggedEvent& end) {
         if (may_be_outcome)
             builder_.ignore({Ignored::Kind::field, name_of_field(result),
                              may_be_read ? Doubt::of_violation : Doubt::of_any_verdict,
-                             "may be the outcome (--field outcome=NAME)", "result",
-                             as_flag(*result) ? "--field outcome=NAME\n--field found=NAME"
+                             "may be the outcome", "result",
+                             as_flag(*result) ? "--field found=NAME\n--field outcome=NAME"
                                               : "--field outcome=NAME"},
                             end.line);
         else if (end.f == "cas" && !as_outcome)
             end.stated.push_back({StatedValue::Role::unclear, *result, name_of_field(result)});
     }
-    // A blank result must not replace a value that the record has in another field.
+    // A blank result must not replace a value that the record has in another field, unless that
+    // field is known to hold something else, such as the value that the test expected.
+    dialect_.has_two_answers |= may_be_read && is_given(result) && !is_blank(end.value);
     if (end.f != "cas" && result != nullptr &&
-        (!may_be_read || is_given(data_of(result)) || is_blank(end.value))) {
+        (!may_be_read || is_given(data_of(result)) || is_blank(end.value) ||
+         dialect_.has_two_answers || dialect_.renames("result"))) {
         end.value = *data_of(result);
         end.value_field = name_of_field(result);
         end.has_value = true;
@@ -392,8 +421,12 @@ std::optional<Diagnostic> RecordReader::add(LoggedEvent& event) {
         return builder_.wrong(event, record_.missing("value"));
     if (event.type == EventType::invoke && event.f == "cas" && !event.value.is_list_of(2))
         return builder_.wrong(event, record_.missing("expected"));
+    if (event.f == "txn" || (event.f.empty() && is_transaction(list_in(event.value))))
+        event.value = list_in(event.value);
     record_.add_unused(event.other_fields);
-    return builder_.add(event);
+    std::optional<Diagnostic> problem = builder_.add(event);
+    if (problem && !has_client_) problem->message += "; " + record_.missing("client");
+    return problem;
 }
 
 // Collects what the replies say about the state, beyond the value of a read.

@@ -18,6 +18,7 @@ struct HistoryConventions {
     bool keeps_spaces = false;        // true: those spaces of CSV cells that are no padding count
     bool has_spaces = false;          // true once a CSV cell has had such spaces
     bool has_map_values = false;      // true once an object of JSON has been written as a value
+    bool has_two_answers = false;     // true once a read has had both a value and a result
 
     bool renames(std::string_view ours) const {
         return std::any_of(renamings.begin(), renamings.end(),
@@ -48,6 +49,7 @@ class RecordReader {
 
   private:
     const Datum* data_of(const Datum* cell) const;
+    Datum list_in(const Datum& value) const;
     std::optional<Diagnostic> take_event(LoggedEvent& event);
     std::optional<Diagnostic> take_operation(LoggedEvent& call, const Datum& start);
     std::optional<Diagnostic> take_outcome(LoggedEvent& end);
@@ -65,6 +67,7 @@ class RecordReader {
     HistoryConventions& dialect_;
     FieldFinder record_;
     std::vector<Datum> replacements_;
+    bool has_client_ = false;  // true once a record has named its client
 };
 
 // Returns the field that names the operation, or nullptr.

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <limits>
 #include <set>
 #include <utility>
@@ -15,21 +14,11 @@ namespace whitewater::linearizability {
 namespace {
 
 std::optional<Kind> kind_named(std::string_view f) {
-    static constexpr std::array<std::pair<std::string_view, Kind>, 11> names = {{
-        {"read", Kind::get},
-        {"get", Kind::get},
-        {"r", Kind::get},
-        {"write", Kind::put},
-        {"put", Kind::put},
-        {"w", Kind::put},
-        {"remove", Kind::remove},
-        {"delete", Kind::remove},
-        {"del", Kind::remove},
-        {"append", Kind::append},
-        {"cas", Kind::cas},
-    }};
-    for (const auto& [name, kind] : names)
-        if (!f.empty() && name[0] == f[0] && name == f) return kind;
+    if (f == "get" || f == "read" || f == "r") return Kind::get;
+    if (is_put(f)) return Kind::put;
+    if (is_remove(f)) return Kind::remove;
+    if (f == "append") return Kind::append;
+    if (f == "cas") return Kind::cas;
     return std::nullopt;
 }
 
@@ -140,7 +129,8 @@ class Translation {
         const auto kind = kind_named(logged.f);
         const StoreModelRow& model = store_models[static_cast<std::size_t>(model_)];
         if (!kind || !allows(model, *kind))
-            return fail_in_call(logged, fmt::format("the model has no operation '{}'; it has {}",
+            return fail_in_call(logged, fmt::format("the model has no operation '{0}'; it has {1}. "
+                                                    "Give other names as in --field put={0}",
                                                     logged.f, model.operations));
         if (must_name_key() && !logged.has_key)
             return fail_in_call(logged, fmt::format("this {} has no key; name its field with "

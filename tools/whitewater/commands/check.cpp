@@ -46,7 +46,8 @@ po::options_description check_options() {
         "read a field, operation, outcome, or event under another name, as in "
         "node=server_id,leader=elected or get=0,put=1 (repeatable)");
     add("ignore", po::value<std::vector<std::string>>()->value_name("NAME"),
-        "ignore this field, process, or event, and still give a verdict (repeatable)");
+        "ignore this field, process, event, or unknown read-only operation, and still give a "
+        "verdict (repeatable)");
     add("budget", text_value("TIME"),
         "give up on a history after about this much CPU time (default: 10s)");
     add("json", "print one line of JSON per file on standard output");
@@ -182,6 +183,10 @@ int check_command(const std::vector<std::string>& words) {
     const bool is_together = parsed.has("together");
     const Result<linearizability::Renamings> renamings = renamings_given(parsed);
     if (!renamings) return report_errors(renamings.errors());
+    for (const auto& [ours, theirs] : renamings.value())
+        if (linearizability::is_known_operation(ours) &&
+            std::count(options.ignore.begin(), options.ignore.end(), theirs) > 0)
+            return report_errors({about("--ignore", fmt::format("'{}' is a {}", theirs, ours))});
     Inputs inputs = read_inputs(parsed.files, options.format,
                                 is_together ? HistoryGrouping::together : HistoryGrouping::apart,
                                 {options.ignore, renamings.value()});

@@ -199,7 +199,7 @@ def edn(*operations: tuple[str, str, str]) -> str:
 
 class Spellings(CheckTest):
     def expect_choice(self, text: str, equal: int = PASSED, exact: int = NOT_LINEARIZABLE) -> None:
-        self.expect(UNDECIDED, text, says="add --exact")
+        self.expect(UNDECIDED, text, says="--exact")
         self.expect(equal, text, "--ignore spelling")
         self.expect(exact, text, "--exact")
 

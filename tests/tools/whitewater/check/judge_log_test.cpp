@@ -254,7 +254,7 @@ TEST(JudgeLog, SaysWhichOperationsItCouldCheck) {
     const std::string error = to_text(unknown.errors().front());
     EXPECT_EQ(error.find("h:2: "), 0U) << error;
     EXPECT_NE(error.find("'halve'"), std::string::npos) << error;
-    EXPECT_NE(error.find("enqueue and dequeue"), std::string::npos) << error;
+    EXPECT_NE(error.find("enqueue, dequeue"), std::string::npos) << error;
 }
 
 TEST(JudgeLog, DistinguishesHistoriesFromTraces) {

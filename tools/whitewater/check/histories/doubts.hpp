@@ -18,13 +18,23 @@
 
 namespace whitewater::tools {
 
+// Returns the verdict of another reading if it differs from `verdict`.
+std::optional<LogVerdict> other_verdict(const linearizability::Log& reading,
+                                        const LogVerdict& verdict,
+                                        const CheckHistoryOptions& options);
+
 // Judges the other readings of the log, and adds a doubt to its omissions for each that has another
 // verdict. `exact` is the log with its spellings kept apart, if it has any.
 void try_other_readings(linearizability::Log& log, const std::optional<linearizability::Log>& exact,
                         const LogVerdict& verdict, const CheckHistoryOptions& options);
 
-// Returns a command for each reading of each doubt. The last one ignores them all.
+// Returns a command for each reading of each doubt, and one that ignores them all.
+//
+// People try the first command, so that one must not hide a violation. The readings that keep all
+// evidence come first. Ignoring confirms the verdict `as_read`, so it comes next after a violation,
+// and last after a pass.
 std::vector<std::string> commands_to_settle(const std::vector<linearizability::Omission>& doubts,
+                                            linearizability::Judgement as_read,
                                             const CheckHistoryOptions& options);
 
 // Makes 7, "7", 7.0, and 07 one value of the log or, with `options.is_exact`, different values.
@@ -73,6 +83,11 @@ std::vector<linearizability::Omission> doubtful_fields(const linearizability::Lo
 // Returns true if `names`, the values of --ignore, has the name of the ignored field or line.
 bool is_named_in(const std::vector<std::string>& names, const linearizability::Omission& omission);
 
+// Removes the unknown kinds of operations that `ignore` names, which the user thereby declares
+// read-only. Returns a sentence for each kind, or an error if a kind is a known one.
+Result<std::vector<std::string>> remove_ignored_operations(linearizability::Log& log,
+                                                           const std::vector<std::string>& ignore);
+
 // Returns the ignored lines, operations, and fields that could make this judgement wrong, except
 // those that `ignore` names.
 std::vector<linearizability::Omission> doubts_about(const linearizability::Log& log,
@@ -81,7 +96,7 @@ std::vector<linearizability::Omission> doubts_about(const linearizability::Log& 
 
 // Returns "read as edn; ignored 2 fields (first: 'node' in line 1)".
 std::string format_and_ignored_text(const linearizability::Log& log);
-// Returns "'value' in line 4 may be what the operation read; if it isn't, add --ignore value".
+// Returns "'value' in line 4 may be what the operation read".
 std::string doubt_text(const linearizability::Log& log, const linearizability::Omission& doubt);
 
 // Returns an object with the count of each kind of omission, and the first of each name.

@@ -13,6 +13,7 @@
 #include "kv/linearizability/recorded/datum.hpp"
 #include "sim/base/text.hpp"
 #include "tools/importers/histories/field_finder.hpp"
+#include "tools/importers/histories/parse_data.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -70,17 +71,6 @@ const TrimmedCell& cell_nearest_to(const Logged& wrong_answer,
     });
 }
 
-// Returns the verdict of another reading if it differs from `verdict`.
-std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& verdict,
-                                        const CheckHistoryOptions& options) {
-    Result<LogVerdict> other =
-        judge_log(reading, options.model, options.budget, TimelineOf::violations);
-    if (!other) return LogVerdict{};
-    judge_replies(reading, options, other.value());
-    if (other.value().judgement == verdict.judgement) return std::nullopt;
-    return other.value();
-}
-
 void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
     const std::vector<TrimmedCell> cells = trimmed_cells(log);
     if (cells.empty()) return;
@@ -98,15 +88,6 @@ void try_spaces(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& 
     log.omissions.note(
         {Ignored::Kind::assumption, "spaces", Doubt::of_any_verdict, why, "", "--exact"},
         place.file, place.line);
-}
-
-// Returns true for a text such as "" or "NOT_FOUND", with which clients log a missing key.
-bool may_stand_for_nil(const Datum& value) {
-    std::string letters = in_lower_case(value.text);
-    std::erase_if(letters, [](char c) { return c == '_' || c == '-' || c == ' '; });
-    return value.kind == Datum::Kind::text &&
-           (letters.empty() || letters == "none" || letters == "missing" ||
-            letters.ends_with("notfound") || letters.ends_with("nokey"));
 }
 
 void try_missing_key(Log& log, const LogVerdict& verdict, const CheckHistoryOptions& options) {
@@ -129,7 +110,24 @@ void try_missing_key(Log& log, const LogVerdict& verdict, const CheckHistoryOpti
         place.file, place.line);
 }
 
+// Returns true if the option leaves every answer in the history, and on its key. `group` and
+// --exact split keys, and `outcome`, `fail`, and `info` drop answers.
+bool keeps_evidence(std::string_view option) {
+    return has_any(option,
+                   {" client=", " time=", " unit=", " result=", " swapped=", " miss=", " ok="});
+}
+
 }  // namespace
+
+std::optional<LogVerdict> other_verdict(const Log& reading, const LogVerdict& verdict,
+                                        const CheckHistoryOptions& options) {
+    Result<LogVerdict> other =
+        judge_log(reading, options.model, options.budget, TimelineOf::violations);
+    if (!other) return LogVerdict{};
+    judge_replies(reading, options, other.value());
+    if (other.value().judgement == verdict.judgement) return std::nullopt;
+    return other.value();
+}
 
 void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerdict& verdict,
                         const CheckHistoryOptions& options) {
@@ -138,26 +136,29 @@ void try_other_readings(Log& log, const std::optional<Log>& exact, const LogVerd
     if (!options.is_exact) try_missing_key(log, verdict, options);
 }
 
-std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts,
+std::vector<std::string> commands_to_settle(const std::vector<Omission>& doubts, Judgement as_read,
                                             const CheckHistoryOptions& options) {
     std::vector<std::string> commands;
-    const auto add = [&](const std::string& words) {
-        const std::string command = options.command + words;
-        if (std::count(commands.begin(), commands.end(), command) == 0) commands.push_back(command);
-    };
-    std::string ignoring_all;
+    std::ptrdiff_t safe_count = 0;  // of the first commands, which keep all evidence
+    std::string ignoring_all = options.command;
     for (const Omission& doubt : doubts) {
         for (const std::string_view line : lines_of(doubt.readings)) {
             const std::size_t space = std::min(line.find(' '), line.size());
             std::string value(line.substr(std::min(space + 1, line.size())));
             if (const std::size_t name = value.find("=NAME"); name != std::string::npos)
                 value.replace(name + 1, std::strlen("NAME"), doubt.name);
-            add(fmt::format(" {}{}", line.substr(0, space),
-                            value.empty() ? "" : " " + shell_word(value)));
+            const std::string command =
+                fmt::format("{} {}{}", options.command, line.substr(0, space),
+                            value.empty() ? "" : " " + shell_word(value));
+            if (std::count(commands.begin(), commands.end(), command) > 0) continue;
+            commands.insert(keeps_evidence(line) ? commands.begin() + safe_count++ : commands.end(),
+                            command);
         }
         ignoring_all += " --ignore " + shell_word(doubt.name);
     }
-    if (!doubts.empty()) add(ignoring_all);
+    const bool fails = as_read == Judgement::not_linearizable;
+    if (!doubts.empty())
+        commands.insert(fails ? commands.begin() + safe_count : commands.end(), ignoring_all);
     return commands;
 }
 
@@ -217,9 +218,12 @@ void change_all(Log& log, const auto& change) {
     }
 }
 
-// Returns "7" for 7, "7", 7.0, 07, and 7e0.
+// Returns "7" for 7, "7", 7.0, 07, and 7e0; "true" for True; and "[1 2]" for the text "[1,2]".
 std::string canonical_spelling(const Datum& value) {
     std::string text = text_of(value);
+    if (is_same_word(text, "true") || is_same_word(text, "false")) return in_lower_case(text);
+    if (DataStore store; text.starts_with('[') && !text.contains('#') && !text.contains(';'))
+        return text_of(whole_value(text, store, 0).value_or(value));
     const std::size_t sign = text.starts_with('-') ? 1 : 0;
     while (text[sign] == '0' && is_digit(text[sign + 1])) text.erase(sign, 1);
     return is_json_number(text) ? plain_number(text) : text_of(value);
@@ -230,18 +234,19 @@ std::string spelling_of(const Datum& value) {
     return is_written ? printable(value.text) : short_text(value);
 }
 
-// Returns true if the value is certainly a string, so that "7" and "07" differ. A number in CSV
-// isn't: a table has no types, and a spreadsheet turns 07 into 7.
+// Returns true if the value is certainly a string, so that "7" and "07" differ. A number or a list
+// in CSV isn't: a table has no types, and a spreadsheet turns 07 into 7.
 bool is_string(const Datum& value, const Log& log) {
     return value.kind == Datum::Kind::text &&
-           !(log.style == "csv" && looks_like_a_number(value.text));
+           !(log.style == "csv" &&
+             (looks_like_a_number(value.text) || value.text.starts_with('[')));
 }
 
 // Returns false if no value can have two spellings, as when all are strings or all are plain
 // integers. That is the usual case, and saves building a map of all values.
 bool may_have_spellings(Log& log) {
-    // The forms that have occurred, as bits. A number such as 07 or 7.0 counts as both, because
-    // another number may be equal to it.
+    // The forms that have occurred, as bits. A value such as 07, 7.0, or True counts as both,
+    // because another one may be equal to it.
     constexpr unsigned quoted_form = 1;
     constexpr unsigned bare_form = 2;
     constexpr unsigned both_forms = quoted_form | bare_form;
@@ -255,7 +260,7 @@ bool may_have_spellings(Log& log) {
         unsigned& forms = is_number ? forms_of_numbers : forms_of_words;
         if (is_string(value, log))
             forms |= quoted_form;
-        else if (is_number && !is_plain)
+        else if (!is_plain && (is_number || log.style == "csv"))
             forms |= both_forms;
         else
             forms |= bare_form;
@@ -313,7 +318,7 @@ std::optional<Log> unify_value_spellings(Log& log, const CheckHistoryOptions& op
     const auto& [meaning, example] = *second_spellings.begin();
     const Place place = log.place_of(example.line);
     const std::string_view why = log.store->keep(
-        fmt::format("decides the verdict: if {} and {} are different, add --exact",
+        fmt::format("decides the verdict, because {} and {} may be different",
                     spelling_of(first_spellings.at(meaning)), spelling_of(example)));
     exact.omissions.note(
         {Ignored::Kind::assumption, "spelling", Doubt::of_any_verdict, why, "", "--exact"},

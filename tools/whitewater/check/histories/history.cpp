@@ -111,7 +111,8 @@ struct HistoryResult {
     LogVerdict judged;
     std::vector<linearizability::Omission> doubts;
     TimeDefects times;
-    std::vector<std::string> commands{};  // each settles one of the doubts
+    std::vector<std::string> commands{};     // each settles one of the doubts
+    std::vector<std::string> assumptions{};  // sentences about what the user has declared
 
     // Returns the verdict on what was read, even if ignored input could make it wrong.
     scenarios::Verdict as_read() const {
@@ -126,12 +127,13 @@ struct HistoryResult {
         return doubts.empty() ? as_read() : scenarios::Verdict::undecided;
     }
 
-    // Returns the sentences about the times. A violation stands even if
-    // the times give no order.
+    // Returns the sentences about the times, and the assumptions. A violation stands even if the
+    // times give no order.
     std::vector<std::string> notes() const {
         std::vector<std::string> sentences = times.notes;
         if (as_read() == scenarios::Verdict::vacuous && !times.why_orderless.empty())
             sentences.insert(sentences.begin(), times.why_orderless);
+        sentences.insert(sentences.end(), assumptions.begin(), assumptions.end());
         return sentences;
     }
 };
@@ -153,7 +155,7 @@ std::string undecided_text(const LogVerdict& verdict) {
 void print_headline(const HistoryResult& result) {
     const Log& log = result.log;
     const LogVerdict& verdict = result.judged;
-    if (log.operations.empty())
+    if (log.operations.empty() && result.assumptions.empty())
         return print_out("nothing to check  {}  no operations, because the file is empty\n",
                          log.file);
     const std::string subject = fmt::format(
@@ -353,7 +355,7 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
                            doubt.file, doubt.line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
-    result.commands = commands_to_settle(result.doubts, options);
+    result.commands = commands_to_settle(result.doubts, verdict.judgement, options);
 }
 
 }  // namespace
@@ -370,6 +372,11 @@ bool is_history(std::string_view text) {
 // undecided.
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
     if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
+    const Result<std::vector<std::string>> assumed = remove_ignored_operations(log, options.ignore);
+    if (!assumed) {
+        report_errors(assumed.errors());
+        return scenarios::Verdict::usage;
+    }
     if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
     // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
     // value means none.
@@ -390,6 +397,7 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         return scenarios::Verdict::usage;
     }
     HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
+    result.assumptions = assumed.value();
     const LogVerdict& verdict = result.judged;
     add_doubts(log, exact, options, result);
     // Warn only if the lines should have been in order. That can't be expected of several files, of

@@ -310,10 +310,10 @@ Diagnostic no_model_error(const Log& log, const Logged& operation) {
                                            is_set ? "set" : std::string(workload.model));
     return {
         {log.file, operation.call_line, operation.call_column, 1},
-        fmt::format("no model has the operation '{}' of this history; one should "
-                    "have get, put, remove, append, and cas; or acquire and release; or enqueue "
-                    "and dequeue; or push and pop; or txn",
-                    printable(operation.f)),
+        fmt::format("no model has the operation '{0}'. If it means get, put, remove, append, cas, "
+                    "acquire, release, enqueue, dequeue, push, pop, or txn, say so, as in --field "
+                    "get={1} or --field put={1}. If it changes nothing, --ignore {1} leaves it out",
+                    printable(operation.f), as_argument(std::string(operation.f))),
         ""};
 }
 
@@ -389,15 +389,10 @@ std::string hint_at_start(const Log& log, StoreModel model, const Operation& cul
 }
 
 Datum initial_value(std::string_view text, DataStore& store) {
-    Datum whole;
-    whole.kind = Datum::Kind::text;
-    whole.text = text;
-    Datum value;
-    Datum other;
-    DataParser parser(text, Syntax::edn, store, 0);  // it is in no line of the file
-    const bool is_value = parser.next(value) && !parser.next(other) && !parser.error("");
+    const Datum as_text{Datum::Kind::text, 0, 0, 0, text, {}};  // it is in no line of the file
+    const Datum value = whole_value(text, store, as_text.line).value_or(as_text);
     const bool is_another_number = value.kind == Datum::Kind::integer && to_text(value) != text;
-    return is_value && !is_another_number ? value : whole;
+    return is_another_number ? as_text : value;
 }
 
 }  // namespace whitewater::tools

@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "sim/base/text.hpp"
-#include "tools/whitewater/check/histories/judge_log.hpp"
+#include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
@@ -70,13 +70,47 @@ bool is_named_in(const std::vector<std::string>& names, const Omission& omission
     });
 }
 
+Result<std::vector<std::string>> remove_ignored_operations(Log& log,
+                                                           const std::vector<std::string>& ignore) {
+    constexpr std::string_view other_writes =
+        " set mset update upsert insert swap add inc incr increment dec decr decrement transfer ";
+    std::vector<std::string> sentences;
+    for (const std::string& name : ignore) {
+        const std::string kind = in_lower_case(name.substr(name.starts_with(':') ? 1 : 0));
+        const auto is_of_kind = [&kind](const Logged& operation) { return operation.f == kind; };
+        const auto is_named = [&](const Omission& omission) {
+            return is_named_in({name}, omission);
+        };
+        if (is_known_operation(kind) || other_writes.contains(' ' + kind + ' ')) {
+            // The name may also be that of a field, such as memcached's token "cas".
+            if (std::any_of(log.omissions.all().begin(), log.omissions.all().end(), is_named) ||
+                std::none_of(log.operations.begin(), log.operations.end(), is_of_kind))
+                continue;
+            return about("--ignore", fmt::format("the verdict on {} depends on '{}'; name only "
+                                                 "unknown operations that change nothing",
+                                                 log.file, kind));
+        }
+        for (const Logged& operation : log.operations) {
+            if (!is_of_kind(operation)) continue;
+            const Place place = log.place_of(operation.call_line);
+            log.omissions.note({Ignored::Kind::operation, kind}, place.file, place.line);
+        }
+        if (const std::size_t count = std::erase_if(log.operations, is_of_kind))
+            sentences.push_back(fmt::format("Assumed that '{}' is read-only, and left out {}.",
+                                            kind, counted(count, "such operation")));
+        if (log.with_spaces) std::erase_if(log.with_spaces->operations, is_of_kind);
+    }
+    return sentences;
+}
+
 std::vector<Omission> doubts_about(const Log& log, Judgement judgement,
                                    const std::vector<std::string>& ignore) {
-    const Doubt least_relevant =
-        judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_any_verdict;
+    const Doubt relevant =
+        judgement == Judgement::not_linearizable ? Doubt::of_violation : Doubt::of_pass;
     std::vector<Omission> doubts;
     for (const Omission& omission : log.omissions.all())
-        if (omission.doubt >= least_relevant && !is_named_in(ignore, omission))
+        if ((omission.doubt == relevant || omission.doubt == Doubt::of_any_verdict) &&
+            !is_named_in(ignore, omission))
             doubts.push_back(omission);
     return doubts;
 }
@@ -96,9 +130,8 @@ std::string format_and_ignored_text(const Log& log) {
 }
 
 std::string doubt_text(const Log& log, const Omission& doubt) {
-    return fmt::format("{} {}; if it doesn't matter, add --ignore {}",
-                       has_our_name(doubt) ? first_place(log, doubt) : first_text(log, doubt),
-                       doubt.why, as_argument(doubt.name));
+    return fmt::format(
+        "{} {}", has_our_name(doubt) ? first_place(log, doubt) : first_text(log, doubt), doubt.why);
 }
 
 // Builds the field "ignored" of the JSON output: how many lines, operations, and fields the reader

@@ -190,8 +190,9 @@ class ReplyJudge {
 Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
     const Place place = log.place_of(reply.value.line);
     std::string readings = as_flag(reply.value) ? "--field found=NAME\n" : "";
+    readings += "--field before=NAME\n--field after=NAME";
     if (reply.value.is_word())
-        readings = fmt::format("--field fail={0}\n--field info={0}\n", text_of(reply.value));
+        readings += fmt::format("\n--field fail={0}\n--field info={0}", text_of(reply.value));
     return {.kind = Ignored::Kind::field,
             .name = std::string(reply.field),
             .doubt = Doubt::of_any_verdict,
@@ -199,7 +200,7 @@ Omission doubt_about_reply(const Log& log, const StatedValue& reply) {
             .count = 1,
             .file = place.file,
             .line = place.line,
-            .readings = log.store->keep(readings + "--field before=NAME\n--field after=NAME")};
+            .readings = log.store->keep(readings)};
 }
 
 Omission doubt_about_blanks(const Log& log, const StatedValue& reply) {

@@ -129,6 +129,61 @@ bool may_be_result(const Log& log, const UnknownField& field, const LogVerdict& 
             std::none_of(log.operations.begin(), log.operations.end(), shows_value));
 }
 
+bool is_answered_read(const Logged& operation) {
+    return is_read_operation(operation.f) && operation.ending == Ending::ok;
+}
+
+// Returns the log with the field's values as the answers of its reads, if they are plausible ones.
+//
+// Say "value" holds what a test expected, and "got" what it read. Then "got" mostly repeats
+// "value". In a short history it may not, but each of its values was written to that key before.
+// That may also hold for "node", if servers and values both count from 1. But then writes have only
+// values that reads have, too. It may hold for "retries", but that is mostly blank
+// (test_a_column_that_describes_the_request_is_no_answer).
+std::optional<Log> with_answers_from(const UnknownField& field, const Log& log) {
+    std::int64_t lead_of_repeats = 0;  // over the answers that the field contradicts
+    for (const Logged& read : log.operations)
+        if (is_answered_read(read) && !shows_nothing(read))
+            lead_of_repeats += field.values[read.number] == hash_of_value(read.result) ? 1 : -1;
+    std::map<std::pair<std::string_view, std::uint32_t>, Datum> written;  // by key and hash
+    std::map<std::size_t, Datum> answers;  // those that differ, by index in the log
+    std::set<std::uint32_t> of_reads;
+    std::size_t blanks = 0;  // among `answers`
+    auto write = log.operations.begin();
+    for (std::size_t i = 0; i < log.operations.size(); ++i) {
+        const Logged& read = log.operations[i];
+        const std::uint32_t hash = field.values[read.number];
+        if (!is_answered_read(read)) continue;
+        if (hash != 0) of_reads.insert(hash);
+        if (hash == 0 ? shows_nothing(read) : hash == hash_of_value(read.result)) continue;
+        if (log.initial) written.try_emplace({read.key, hash_of_value(*log.initial)}, *log.initial);
+        for (; write != log.operations.end() && write->called < read.ended; ++write) {
+            const Datum& value = write->f == "cas" && write->argument.is_list_of(2)
+                                     ? write->argument.items[1]
+                                     : write->argument;
+            written.try_emplace({write->key, hash_of_value(value)}, value);
+        }
+        blanks += hash == 0 ? 1 : 0;
+        const auto origin = written.find({read.key, hash});
+        if (hash != 0 && origin == written.end() && lead_of_repeats <= 0) return std::nullopt;
+        // Only the hash is known of a value that nobody wrote, so another such value stands in.
+        const Datum unwritten{hash == 0 ? Datum::Kind::nil : Datum::Kind::text, 0, 0, 0, "?", {}};
+        answers[i] = origin == written.end() ? unwritten : origin->second;
+    }
+    const auto is_like_read = [&](const Logged& operation) {
+        return operation.ending != Ending::ok || is_answered_read(operation) ||
+               of_reads.contains(field.values[operation.number]);
+    };
+    const bool is_plausible =
+        lead_of_repeats > 0 ||
+        (2 * blanks <= answers.size() &&
+         !std::all_of(log.operations.begin(), log.operations.end(), is_like_read));
+    if (answers.empty() || !is_plausible) return std::nullopt;
+    Log other = log;
+    for (const auto& [index, answer] : answers) other.operations[index].result = answer;
+    return other;
+}
+
 // A possible meaning of an unknown field, and the options that declare it.
 struct PossibleMeaning {
     std::string_view why;
@@ -140,7 +195,7 @@ struct PossibleMeaning {
 // the operations of each value apart.
 std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, const Log& log,
                                                   const LogVerdict& verdict,
-                                                  std::chrono::milliseconds budget) {
+                                                  const CheckHistoryOptions& options) {
     using linearizability::Judgement;
     const bool fails = verdict.judgement == Judgement::not_linearizable;
     const bool comes_with_answers = !field.is_of_calls || log.has_whole_operations;
@@ -150,7 +205,12 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
             {"may be the time (--field time=NAME), and then the lines are not in "
              "the order of the events",
              "--field time=NAME"});
-    if (comes_with_answers && may_be_result(log, field, verdict))
+    const std::optional<Log> as_answers =
+        comes_with_answers && (field.is_in_full_read || field.is_in_empty_read)
+            ? with_answers_from(field, log)
+            : std::nullopt;
+    if ((comes_with_answers && may_be_result(log, field, verdict)) ||
+        (as_answers && other_verdict(*as_answers, verdict, options)))
         meanings.push_back(
             {"may be what the operation read (--field result=NAME)",
              field.has_inner_value ? "--field result=NAME.value" : "--field result=NAME"});
@@ -160,15 +220,19 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
     // that passes is split only if the field looks like the name of a table.
     const bool may_split = field.is_of_calls && (fails || is_seldom_switched(log, field));
     const Judgement when_split =
-        may_split ? judgement_when_split(log, field, verdict.model, budget) : verdict.judgement;
+        may_split ? judgement_when_split(log, field, verdict.model, options.budget)
+                  : verdict.judgement;
     if (when_split == Judgement::undecided)
         meanings.push_back({"may be a part of the key, and --budget was too small to try that",
                             "--field group=NAME"});
     else if (when_split != verdict.judgement)
-        meanings.push_back({log.format == Format::json_lines
-                                ? "may be a part of the key (--field group=NAME)"
-                                : "may be a part of the key",
-                            "--field group=NAME"});
+        meanings.push_back({"may be a part of the key", "--field group=NAME"});
+    // Without its field, all operations have the client 0. Splitting by client hides a stale read.
+    const auto has_client = [](const Logged& operation) { return operation.process != 0; };
+    if (fails && when_split != verdict.judgement &&
+        std::none_of(log.operations.begin(), log.operations.end(), has_client))
+        meanings.back() = {"may be the client, or a part of the key",
+                           "--field client=NAME\n--field group=NAME"};
     // A reply can't excuse a violation, but it may be what the field means.
     const bool describes_writes = comes_with_answers && may_describe_writes(log, field);
     if ((!fails && describes_writes) ||
@@ -189,7 +253,7 @@ std::vector<Omission> doubtful_fields(const Log& log, const LogVerdict& verdict,
             if (omission.kind != Ignored::Kind::field || omission.name != field.name ||
                 omission.doubt != Doubt::none || is_named_in(options.ignore, omission))
                 continue;
-            const auto meanings = possible_meanings_of(field, log, verdict, options.budget);
+            const auto meanings = possible_meanings_of(field, log, verdict, options);
             if (meanings.empty()) continue;
             std::string readings;
             for (const PossibleMeaning& meaning : meanings)
