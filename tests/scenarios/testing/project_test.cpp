@@ -64,7 +64,7 @@ TEST_F(ProjectOfTests, FailsIfItsKnownFailureHasBecomeFarMoreFrequentInTheSwarm)
 }
 
 TEST_F(ProjectOfTests, FailsForAKeptFailureThatIsNotKnown) {
-    std::ofstream(file) << "\n";
+    std::ofstream(file) << "raft = '@whitewater'\n";
     EXPECT_NE(kept_failures().find("exactly_once.executed_again"), std::string::npos);
     EXPECT_EQ(report_of(retries, "project").kind, ScenarioReport::Kind::failure);
 }

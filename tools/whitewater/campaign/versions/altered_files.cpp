@@ -24,9 +24,9 @@ AlteredFiles::AlteredFiles(const fs::path& change, fs::path older, const CopyPla
                            std::vector<fs::path> allowed)
     : change_(fs::weakly_canonical(change)), older_(std::move(older)) {
     // A CI job may have unpacked Whitewater into the project, and keep its cache there.
-    const fs::path installed = installed_folder("guests").parent_path();
-    allowed.insert(allowed.end(), {BuildCache::folder(), "/proc/self/exe", installed,
-                                   installed.parent_path().parent_path() / "include"});
+    const fs::path guests = installed_folder("guests");
+    allowed.insert(allowed.end(), {BuildCache::folder(), "/proc/self/exe", guests / "..",
+                                   (guests / "../../../include").lexically_normal()});
     for (const fs::path& path : allowed)
         if (!path.empty() && !is_within(change_, fs::weakly_canonical(path)))
             allowed_.push_back(fs::weakly_canonical(path));
