@@ -109,7 +109,11 @@ void Harness::perform(ww_harness* harness, const char* function, WorkSize demand
     } catch (const ConsensusFailure& failure) {
         context.failure = failure;
     } catch (const CheckFailure& failure) {
-        context.fail("adapter", "bad_argument", fmt::format("{}(): {}", function, failure.what()));
+        // The adapter's author needs the rule, but not the source text that checks it.
+        const std::string& rule = failure.sentence();
+        const std::size_t end = rule.rfind(" [" + failure.condition() + "]");
+        context.fail("adapter", "bad_argument",
+                     fmt::format("{}(): {}", function, rule.substr(0, end)));
     } catch (const std::bad_alloc&) {
         context.fail("too much", "memory",
                      fmt::format("there is not enough memory for {}(); allow more, or let the "

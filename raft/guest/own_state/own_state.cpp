@@ -64,7 +64,8 @@ void record_answer(Context& context, const ww_answer& given) {
 void record_observation(Context& context, const ww_observation& given) {
     constexpr std::size_t longest_shown = 160;
     CHECK(given.sequence != nullptr && is_word(given.sequence),
-          "the name of a sequence must consist of letters, digits, '-', '_', and '.'");
+          "the name \"{}\" must consist of letters, digits, '-', '_', and '.'",
+          printable(text_or_empty(given.sequence)));
     CHECK(std::max({given.position, given.from, given.subscriber}) < number_limit,
           "a number is too high");
     CHECK(given.is_progress == 0 || given.subscriber != 0, "progress needs a subscriber");

@@ -89,8 +89,8 @@ std::string id_for(std::string_view stem, std::string_view code) {
 }
 
 // Converts a failure that a Raft or its adapter has raised into a finding with a stable ID. A crash
-// gets its ID from its reason and place. Exceeding a limit of the simulator is an error of usage,
-// and no safety violation.
+// gets its ID from its reason and place. Exceeding a limit of the simulator, or calling it with an
+// invalid argument, is an error of usage, and no safety violation.
 Finding finding_of(const raft::ConsensusFailure& failure) {
     std::string id = failure.name;
     std::replace_if(
@@ -99,8 +99,9 @@ Finding finding_of(const raft::ConsensusFailure& failure) {
         id += "." + failure.variant;
     else
         id = id_for(id + ".reported", failure.relation);
-    const bool is_beyond_limits = failure.name == "too much" || id == "adapter.unobservable_call";
-    Verdict verdict = is_beyond_limits ? Verdict::usage : Verdict::safety;
+    const bool is_misuse = failure.name == "too much" || id == "adapter.unobservable_call" ||
+                           id == "adapter.bad_argument";
+    Verdict verdict = is_misuse ? Verdict::usage : Verdict::safety;
     if (failure.name == "downgrade") verdict = Verdict::expectation;
     Finding finding = make_finding(verdict, id, failure.sentence);
     finding.name = failure.name;
