@@ -1,6 +1,7 @@
 package probe;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -55,6 +57,11 @@ final class Habits {
             ThreadLocalRandom.current().nextLong(),
             new SplittableRandom().nextLong(),
             new SecureRandom().nextLong(),
+            Arrays.toString(new SecureRandom().generateSeed(8)),
+            RandomGenerator.getDefault().nextLong(),
+            RandomGenerator.of("Xoshiro256PlusPlus").nextLong(),
+            ProcessHandle.current().pid(),
+            ManagementFactory.getRuntimeMXBean().getName().split("@")[0],
             UUID.randomUUID(),
             Math.random(),
             shuffled,
@@ -85,6 +92,8 @@ final class Habits {
           host.log("saw " + new Date().toInstant());
           host.log("saw " + Calendar.getInstance().toInstant());
           host.log("saw " + host.clock().instant());
+          var jvm = ManagementFactory.getRuntimeMXBean();
+          host.log("saw " + Instant.ofEpochMilli(jvm.getStartTime()).plusMillis(jvm.getUptime()));
         });
   }
 
@@ -119,6 +128,8 @@ final class Habits {
     executor.execute(says.apply("first"));
     CompletableFuture.runAsync(says.apply("second"), executor);
     host.after(Duration.ofMillis(40), executor::shutdown);
+    host.after(Duration.ofMillis(70), executor::shutdownNow);
+    host.after(Duration.ofMillis(80), executor::close);
     host.every(Duration.ofMillis(140), says.apply("other"));
   }
 

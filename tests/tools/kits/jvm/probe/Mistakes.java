@@ -1,5 +1,8 @@
 package probe;
 
+import java.io.IOException;
+import java.nio.channels.Selector;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -89,6 +92,32 @@ final class Mistakes {
 
   static void blocks(Host host) throws Exception {
     host.newExecutor().submit(() -> {}).get();
+  }
+
+  static void sleepsForDuration(Host host) throws InterruptedException {
+    Thread.sleep(Duration.ofMillis(1));
+  }
+
+  static void waitsThroughJdk(Host host) throws InterruptedException {
+    synchronized (host) {
+      TimeUnit.MILLISECONDS.timedWait(host, 1);
+    }
+  }
+
+  static void selects(Host host) throws IOException {
+    try (Selector selector = Selector.open()) {
+      selector.select(1);
+    }
+  }
+
+  static void closesBusyExecutor(Host host) {
+    try (var executor = host.newExecutor()) {
+      executor.execute(() -> {});
+    }
+  }
+
+  static void startsVirtualThread(Host host) {
+    Thread.startVirtualThread(() -> {});
   }
 
   static void votesForMinusOne(Host host) {

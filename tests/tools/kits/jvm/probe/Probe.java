@@ -3,6 +3,9 @@ package probe;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import whitewater.Host;
@@ -17,13 +20,37 @@ public final class Probe implements Server {
   private final Host host;
 
   /** Has a case for each method of Habits and Mistakes. An argument scales the time. */
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws InterruptedException {
+    switch (System.getProperty("before", "")) {
+      case "virtual" -> Thread.startVirtualThread(() -> {}).join();
+      case "pool" -> CompletableFuture.runAsync(() -> {}).join();
+      case "closed" -> sleepInClosedPool();
+      default -> {}
+    }
     Raft raft = Raft.named("probe", "1").handles(thrown -> "intended".equals(thrown.getMessage()));
     raft.option("case", "none", cases().map(Method::getName).sorted().toArray(String[]::new));
     if (arguments.length > 0) {
       raft.fixedElectionTimeout(Duration.parse(arguments[0])).readsSystemClock();
     }
     raft.serve(Probe::new);
+  }
+
+  /** Outside of servers, a sleep is real, and an interrupt ends it. */
+  private static void sleepInClosedPool() {
+    var started = new CompletableFuture<Void>();
+    try (var pool = Executors.newSingleThreadExecutor()) {
+      pool.execute(() -> {
+        try {
+          started.complete(null);
+          Thread.sleep(Long.MAX_VALUE);
+        } catch (InterruptedException expected) {
+          System.setProperty("interrupted", "yes");
+        }
+      });
+      started.join();
+      pool.shutdownNow();
+    }
+    Objects.requireNonNull(System.getProperty("interrupted"));
   }
 
   private Probe(Host host) throws ReflectiveOperationException {

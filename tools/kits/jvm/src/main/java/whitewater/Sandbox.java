@@ -19,12 +19,14 @@ final class Sandbox implements Hooks.Simulation {
   private final Host host;
   private final Guard guard;
   private final SplittableRandom random;
+  private final int processId;
   private boolean warnsOfClock;
 
-  Sandbox(Host host, Guard guard, Settings settings) {
+  Sandbox(Host host, Guard guard, Settings settings, long seed) {
     this.host = host;
     this.guard = guard;
     random = new SplittableRandom(host.random().nextLong());
+    processId = Hooks.LOWEST_PROCESS_ID + Math.floorMod(seed, 1_000_000);
     warnsOfClock = !settings.readsSystemClock;
   }
 
@@ -49,6 +51,11 @@ final class Sandbox implements Hooks.Simulation {
 
   private static SplittableRandom randomOfClass(String name) {
     return INITIALIZERS.computeIfAbsent(name, key -> new SplittableRandom(key.hashCode()));
+  }
+
+  @Override
+  public int processId() {
+    return Stack.initializer().isPresent() ? Hooks.LOWEST_PROCESS_ID : processId;
   }
 
   @Override

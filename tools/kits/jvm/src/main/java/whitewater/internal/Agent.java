@@ -18,10 +18,11 @@ import java.util.Map;
  * library needs no patch. {@link Hooks} gets the calls.
  */
 public final class Agent implements ClassFileTransformer {
+  private static final String MANAGEMENT = "sun/management/VMManagementImpl";
   private static boolean isInstalled;
 
   // A member such as "java/lang/Thread.sleep(J)" maps to the hook that replaces it. inJdk has one
-  // such map for each class of the JDK that is rewritten.
+  // such map for each class of the JDK that is rewritten, or for a package, whose name ends in "/".
   private final Map<String, ClassFile.Target> inLibraries = new HashMap<>();
   private final Map<String, Map<String, ClassFile.Target>> inJdk = new HashMap<>();
   private final Map<String, ClassFile.Target> hooks = new HashMap<>();
@@ -35,23 +36,27 @@ public final class Agent implements ClassFileTransformer {
     redirectClocks();
     redirectRandomness();
     redirectThreads();
+    everywhere("java/lang/ProcessHandle.pid()", "idOfProcess");
+    inJdk(MANAGEMENT.concat(".getProcessId()"), "processId", MANAGEMENT);
     everywhere("org/slf4j/LoggerFactory.getILoggerFactory()", "loggerFactory");
     inJdk(ClassFile.END_OF_CONSTRUCTOR, "created", "lang/RuntimeException", "lang/Error");
   }
 
   private void redirectClocks() {
     everywhere("java/lang/System.nanoTime()", "nanoTime");
-    String[] clocks = {
-      "util/Date",
-      "util/GregorianCalendar",
-      "sun/util/locale/provider/CalendarProviderImpl",
-      "time/Instant",
-      "time/Clock$SystemClock",
-      "time/Clock$SystemInstantSource"
-    };
-    everywhere("java/lang/System.currentTimeMillis()", "currentTimeMillis", clocks);
-    inJdk("java/time/Clock.currentInstant()", "currentInstant", clocks);
-    inJdk("java/time/Clock$SystemClock.currentInstant()", "currentInstant", clocks);
+    everywhere(
+        "java/lang/System.currentTimeMillis()",
+        "currentTimeMillis",
+        "util/Date",
+        "util/GregorianCalendar",
+        "text/SimpleDateFormat",
+        "sun/util/locale/provider/CalendarProviderImpl",
+        "time/Clock$SystemClock",
+        "time/Clock$SystemInstantSource");
+    inJdk("jdk/internal/misc/VM.getNanoTimeAdjustment(J)", "nanosSince", "time/Clock");
+    inJdk(MANAGEMENT.concat(".getUptime0()"), "uptime", MANAGEMENT);
+    String startTime = "sun/management/VMManagement.getStartupTime()";
+    inJdk(startTime, "startTime", "sun/management/RuntimeImpl");
   }
 
   /**
@@ -64,16 +69,18 @@ public final class Agent implements ClassFileTransformer {
     inJdk("java/lang/System.nanoTime()", "zero", "util/Random");
     inJdk(atomic.concat(".get()"), "stateOfRandom", "util/Random");
     inJdk(atomic.concat(".compareAndSet(JJ)"), "advanceRandom", "util/Random");
-    inJdk(atomic.concat(".getAndAdd(J)"), "seedOfSplittable", "util/SplittableRandom");
+    inJdk(
+        atomic.concat(".getAndAdd(J)"), "newSeed", "util/SplittableRandom", "jdk/internal/random/");
     inJdk(
         "java/util/concurrent/ThreadLocalRandom.nextSeed()",
         "nextSeed",
         "util/concurrent/ThreadLocalRandom");
-    everywhere(
-        "java/security/SecureRandom.nextBytes([B)",
-        "nextBytes",
-        "security/SecureRandom",
-        "util/UUID");
+    String provider = "java/security/SecureRandomSpi.engine";
+    String parameters = "Ljava/security/SecureRandomParameters;";
+    String secure = "security/SecureRandom";
+    inJdk(provider.concat("NextBytes([B)"), "nextBytes", secure);
+    inJdk(String.join("", provider, "NextBytes([B", parameters, ")"), "nextBytesWith", secure);
+    inJdk(provider.concat("GenerateSeed(I)"), "generateSeed", secure);
     // Each JVM draws another order for Set.of and Map.of.
     for (String type : List.of("Set12", "Set12$1", "SetN$SetNIterator", "MapN$MapNIterator")) {
       String user = "util/ImmutableCollections$".concat(type);
@@ -84,12 +91,14 @@ public final class Agent implements ClassFileTransformer {
 
   private void redirectThreads() {
     inJdk("java/lang/Thread.start0()", "startThread", "lang/Thread");
-    // Locks, queues, and futures wait in LockSupport, which first asks for the current thread.
-    inJdk("java/lang/Thread.currentThread()", "parkingThread", "util/concurrent/locks/LockSupport");
-    everywhere("java/lang/Thread.sleep(J)", "sleep");
-    everywhere("java/lang/Thread.sleep(JI)", "sleepExactly", "util/concurrent/TimeUnit");
-    everywhere("java/lang/Object.wait()", "waitForever");
-    everywhere("java/lang/Object.wait(J)", "waitAtMost");
+    inJdk("java/lang/Thread.sleepNanos0(J)", "sleep", "lang/Thread");
+    // Every other wait ends up in one of these classes, which first ask for the current thread.
+    inJdk(
+        "java/lang/Thread.currentThread()",
+        "blockingThread",
+        "lang/Object",
+        "util/concurrent/locks/LockSupport",
+        "nio/channels/spi/AbstractSelector");
   }
 
   /** Redirects a member in all libraries, and in these classes of the JDK. */
@@ -101,7 +110,8 @@ public final class Agent implements ClassFileTransformer {
   /** Redirects a member only in these classes of the JDK. Their names leave out "java/". */
   private void inJdk(String member, String hook, String... classes) {
     for (String type : classes) {
-      String name = type.startsWith("sun/") ? type : "java/".concat(type);
+      String name =
+          type.startsWith("sun/") || type.startsWith("jdk/") ? type : "java/".concat(type);
       inJdk.putIfAbsent(name, new HashMap<>());
       inJdk.get(name).put(member, hooks.get(hook));
     }
@@ -109,18 +119,25 @@ public final class Agent implements ClassFileTransformer {
 
   /** Runs before {@code main}, with the jar that {@link Launcher} has written. */
   public static void premain(String jar, Instrumentation jvm)
-      throws IOException, ClassNotFoundException, UnmodifiableClassException {
+      throws IOException, NoSuchMethodException, UnmodifiableClassException {
     Hooks.simulate(null); // initializes Hooks before the JDK relies on it
+    Thread.class.getDeclaredMethod("sleepNanos0", long.class); // stops a JDK that has renamed it
     var agent = new Agent();
     List<Class<?>> classes = new ArrayList<>();
-    for (String name : agent.inJdk.keySet()) {
-      classes.add(Class.forName(name.replace('/', '.'), false, null));
-    }
     jvm.addTransformer(agent, true);
+    for (Class<?> type : jvm.getAllLoadedClasses()) {
+      if (agent.targetsInJdk(type.getName().replace('.', '/')) != null) {
+        classes.add(type);
+      }
+    }
     jvm.retransformClasses(classes.toArray(new Class<?>[0]));
     Logging.captureStandardOutput();
     Files.delete(Path.of(jar)); // later, Whitewater may kill both JVMs
     isInstalled = true;
+  }
+
+  private Map<String, ClassFile.Target> targetsInJdk(String name) {
+    return inJdk.getOrDefault(name, inJdk.get(name.substring(0, name.lastIndexOf('/') + 1)));
   }
 
   static boolean isInstalled() {
@@ -131,7 +148,7 @@ public final class Agent implements ClassFileTransformer {
   public byte[] transform(
       ClassLoader loader, String name, Class<?> old, ProtectionDomain domain, byte[] bytes) {
     boolean isOfJdk = loader == null || loader == ClassLoader.getPlatformClassLoader();
-    Map<String, ClassFile.Target> targets = isOfJdk ? inJdk.get(name) : inLibraries;
+    Map<String, ClassFile.Target> targets = isOfJdk ? targetsInJdk(name) : inLibraries;
     try {
       return targets == null ? null : new ClassFile(bytes).redirect(targets);
     } catch (IOException | RuntimeException failure) {

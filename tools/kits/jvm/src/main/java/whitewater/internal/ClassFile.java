@@ -13,9 +13,9 @@ import java.util.Map;
 /**
  * Lets a class call static methods of ours in place of some methods and static fields.
  *
- * <p>Each of those instructions has three bytes, so no offset moves, and the rest of the class
- * needs no understanding. That is why the kit has no library for bytecode, which would refuse the
- * classes of a later Java. Sections refer to the specification of the JVM.
+ * <p>Our call is no longer than the instruction that it replaces, so no offset moves, and the rest
+ * of the class needs no understanding. That is why the kit has no library for bytecode, which would
+ * refuse the classes of a later Java. Sections refer to the specification of the JVM.
  */
 final class ClassFile {
   /** Stands for the last instruction of each constructor. Its target gets the new object. */
@@ -28,6 +28,7 @@ final class ClassFile {
   private static final int CLASS = 7;
   private static final int FIELD = 9;
   private static final int METHOD = 10;
+  private static final int INTERFACE_METHOD = 11;
   private static final int NAME_AND_TYPE = 12;
   private static final int METHOD_HANDLE = 15;
   private static final int[] SIZES = {
@@ -44,6 +45,7 @@ final class ClassFile {
   private static final int GETSTATIC = 178;
   private static final int INVOKEVIRTUAL = 182;
   private static final int INVOKESTATIC = 184;
+  private static final int INVOKEINTERFACE = 185;
   private static final int WIDE = 196;
   private static final String LENGTHS =
       "11111111111111112323322222111111"
@@ -102,7 +104,7 @@ final class ClassFile {
     copyUpTo(file.position());
     for (int index = 1; index < constants.length; index++) {
       int tag = file.get(constants[index]);
-      Target target = tag == FIELD || tag == METHOD ? targets.get(member(index)) : null;
+      Target target = tag >= FIELD && tag <= INTERFACE_METHOD ? targets.get(member(index)) : null;
       if (target != null) {
         replacements.put(index, addMethod(target));
       }
@@ -193,6 +195,8 @@ final class ClassFile {
       boolean isUse = opcode == GETSTATIC || opcode == INVOKEVIRTUAL || opcode == INVOKESTATIC;
       if (isUse && replace(file, instruction + 1)) {
         file.put(instruction, (byte) INVOKESTATIC);
+      } else if (opcode == INVOKEINTERFACE && replace(file, instruction + 1)) {
+        file.put(instruction, (byte) INVOKESTATIC).putChar(instruction + 3, (char) 0); // two NOPs
       }
     }
     if (afterConstructors != 0 && method.equals("<init>") && opcodeAt(end - 1) == RETURN) {

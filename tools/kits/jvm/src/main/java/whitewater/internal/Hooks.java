@@ -1,10 +1,12 @@
 package whitewater.internal;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.security.SecureRandom;
-import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -22,6 +24,13 @@ public final class Hooks {
   private static final long NO_SEED = 0x7768_6974_6577L;
   private static final long UNSEEDED = NO_SEED ^ 0x5DEECE66DL;
 
+  /** The process ID outside of servers. Linux has none that high, so no real process shares it. */
+  public static final int LOWEST_PROCESS_ID = 5_000_000;
+
+  // The threads that were started outside of any server, each with the stack of that call.
+  private static final Map<Thread, Throwable> THREADS = new ConcurrentHashMap<>();
+  private static final long PATIENCE_MILLIS = 500; // the threads of a closed pool end a bit later
+
   private static final Thread MAIN = Thread.currentThread();
   private static final Random OUTSIDE_SERVERS = new Random(0);
   private static Simulation running;
@@ -33,6 +42,9 @@ public final class Hooks {
 
     /** Returns 64 random bits. */
     long draw();
+
+    /** Returns the process ID of this start. */
+    int processId();
 
     /** Ends the run because of something that can't be simulated. The caller throws the result. */
     Error refuse(String problem, String remedy);
@@ -80,9 +92,29 @@ public final class Hooks {
     return nanoTime() / 1_000_000;
   }
 
-  /** Replaces the source of Instant.now(). */
-  public static Instant currentInstant() {
-    return Instant.ofEpochSecond(0, nanoTime());
+  /** Replaces the source of Instant.now(), which counts from a second of its own choice. */
+  public static long nanosSince(long second) {
+    return nanoTime() - second * 1_000_000_000;
+  }
+
+  /** Replaces RuntimeMXBean.getStartTime(). */
+  public static long startTime(Object jvm) {
+    return EPOCH_NANOS / 1_000_000;
+  }
+
+  /** Replaces RuntimeMXBean.getUptime(). */
+  public static long uptime(Object jvm) {
+    return currentTimeMillis() - startTime(jvm);
+  }
+
+  /** Replaces the process ID in RuntimeMXBean.getName(). */
+  public static int processId(Object jvm) {
+    return isSimulating() ? running.processId() : LOWEST_PROCESS_ID;
+  }
+
+  /** Replaces ProcessHandle.pid(). */
+  public static long idOfProcess(ProcessHandle process) {
+    return process.equals(ProcessHandle.current()) ? processId(null) : process.pid();
   }
 
   /** Returns 0 in place of a number of the JDK that differs from one JVM to the next. */
@@ -110,8 +142,8 @@ public final class Hooks {
     return state.get() == UNSEEDED || state.compareAndSet(old, next);
   }
 
-  /** Seeds a SplittableRandom that was given no seed. */
-  public static long seedOfSplittable(AtomicLong source, long step) {
+  /** Seeds a SplittableRandom, or a result of RandomGenerator.of(), that was given no seed. */
+  public static long newSeed(AtomicLong source, long step) {
     return draw();
   }
 
@@ -120,9 +152,21 @@ public final class Hooks {
     return draw();
   }
 
-  /** Replaces SecureRandom.nextBytes(). */
-  public static void nextBytes(SecureRandom random, byte[] bytes) {
+  /** Replaces the provider behind SecureRandom.nextBytes(). */
+  public static void nextBytes(Object provider, byte[] bytes) {
     new SplittableRandom(draw()).nextBytes(bytes);
+  }
+
+  /** Replaces the provider behind SecureRandom.nextBytes() with parameters. */
+  public static void nextBytesWith(Object provider, byte[] bytes, Object parameters) {
+    nextBytes(provider, bytes);
+  }
+
+  /** Replaces the provider behind SecureRandom.generateSeed(). */
+  public static byte[] generateSeed(Object provider, int size) {
+    byte[] bytes = new byte[size];
+    nextBytes(provider, bytes);
+    return bytes;
   }
 
   private static long draw() {
@@ -136,51 +180,57 @@ public final class Hooks {
     }
   }
 
-  /** Replaces the native part of Thread.start(). */
-  public static void startThread(Thread thread) throws ReflectiveOperationException {
+  /** Replaces the native part of Thread.start(), which also starts the carrier of a virtual one. */
+  public static void startThread(Thread thread) throws Throwable {
     // The JDK's housekeeping, such as a Cleaner, never runs a server's work.
     boolean isHousekeeping = thread.getClass().getName().endsWith(".InnocuousThread");
     if (isSimulating() && !isHousekeeping) {
       throw running.refuse("starts a real thread", "do that work on Host.newExecutor() instead");
     }
-    Method start = Thread.class.getDeclaredMethod("start0");
-    start.setAccessible(true);
-    start.invoke(thread);
+    callNative(Thread.class.getDeclaredMethod("start0"), thread);
+    if (!isHousekeeping) {
+      THREADS.put(thread, new Throwable());
+    }
   }
 
-  /** Replaces Thread.currentThread() in LockSupport, and ends the run if a server would block. */
-  public static Thread parkingThread() {
-    refuseBlocking();
+  /**
+   * Returns the origin of a thread that was started outside of any server, and still runs. A server
+   * could pass it work through any shared object, which no hook would see.
+   */
+  public static Optional<Throwable> remainingThread() throws InterruptedException {
+    for (Thread thread : THREADS.keySet()) {
+      thread.join(PATIENCE_MILLIS);
+      if (thread.isAlive()) {
+        return Optional.of(THREADS.get(thread));
+      }
+      THREADS.remove(thread);
+    }
+    return Optional.empty();
+  }
+
+  /** Replaces Thread.currentThread() right before a wait, and ends the run if it is a server's. */
+  public static Thread blockingThread() {
+    if (isSimulating()) {
+      throw running.refuse("blocks the only thread", "go on in a callback instead");
+    }
     return Thread.currentThread();
   }
 
-  /** Replaces Thread.sleep(). */
-  public static void sleep(long millis) throws InterruptedException {
-    sleepExactly(millis, 0);
-  }
-
-  /** Replaces Thread.sleep() with two arguments. */
-  public static void sleepExactly(long millis, int nanos) throws InterruptedException {
-    if (isSimulating() && (millis > 0 || nanos > 0)) {
+  /** Replaces the native part of Thread.sleep(). */
+  public static void sleep(long nanos) throws Throwable {
+    if (isSimulating() && nanos > 0) {
       throw running.refuse("lets the real thread sleep", "use Host.after() instead");
     }
-    Thread.sleep(millis, nanos);
+    callNative(Thread.class.getDeclaredMethod("sleepNanos0", long.class), null, nanos);
   }
 
-  /** Replaces Object.wait(). */
-  public static void waitForever(Object monitor) throws InterruptedException {
-    waitAtMost(monitor, 0);
-  }
-
-  /** Replaces Object.wait() with a timeout. */
-  public static void waitAtMost(Object monitor, long millis) throws InterruptedException {
-    refuseBlocking();
-    monitor.wait(millis);
-  }
-
-  private static void refuseBlocking() {
-    if (isSimulating()) {
-      throw running.refuse("blocks the only thread", "go on in a callback instead");
+  private static void callNative(Method method, Thread thread, Object... arguments)
+      throws Throwable {
+    method.setAccessible(true);
+    try {
+      method.invoke(thread, arguments);
+    } catch (InvocationTargetException wrapper) {
+      throw wrapper.getCause();
     }
   }
 }

@@ -105,9 +105,12 @@ public final class SimulatedExecutor extends AbstractExecutorService
     return isShutdown && waiting().isEmpty();
   }
 
-  /** Returns at once, because no task can run while the caller waits. */
+  /** Ends the run if the caller would have to wait, because no task can run meanwhile. */
   @Override
   public boolean awaitTermination(long timeout, TimeUnit unit) {
+    if (timeout > 0 && !isTerminated()) {
+      Hooks.blockingThread();
+    }
     return isTerminated();
   }
 

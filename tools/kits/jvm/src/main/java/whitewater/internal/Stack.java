@@ -15,7 +15,12 @@ public final class Stack {
 
   /** Returns the innermost place in the user's code, such as "Node.start (Node.java:12)". */
   public static String caller() {
-    return ofUser(new Throwable())
+    return caller(new Throwable());
+  }
+
+  /** Returns the innermost place in the user's code at which a stack was taken. */
+  public static String caller(Throwable stack) {
+    return ofUser(stack)
         .findFirst()
         .map(frame -> name(frame) + " (" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
         .orElse("the adapter");
