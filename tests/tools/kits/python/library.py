@@ -4,10 +4,11 @@ import itertools
 import logging
 import random
 import secrets
+import ssl
 import time
 import uuid
 from datetime import date, datetime, timezone
-from os import urandom
+from os import getpid, urandom
 from random import randint
 from time import monotonic
 
@@ -30,7 +31,8 @@ class Clocks:
 
 def draws():
     return [randint(0, 1 << 60), random.Random().random(), urandom(8).hex(), secrets.token_hex(4),
-            uuid.uuid4().hex, uuid.uuid1().hex]
+            uuid.uuid4().hex, uuid.uuid1().hex, uuid.uuid6().hex, uuid.uuid7().hex, uuid.getnode(),
+            getpid(), ssl.RAND_bytes(8).hex()]
 
 
 def constants():

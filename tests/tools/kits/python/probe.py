@@ -3,6 +3,7 @@
 A comment with a case and "says" means that it ends as a mistake at that line. With "finds", it
 ends as a finding. The tests read what the other cases print.
 """
+import _thread
 import asyncio
 import datetime
 import gc
@@ -12,11 +13,15 @@ import logging
 import os
 import queue
 import random
+import select
+import selectors
+import signal
 import socket
 import threading
 import time
 import uuid
 from dataclasses import replace
+from os import system
 
 import library
 import whitewater as ww
@@ -102,6 +107,56 @@ async def draw(server):
            for future in asyncio.as_completed([asyncio.sleep(0, i) for i in range(20)])])
 
 
+async def wait_for_futures(server):
+    futures = [asyncio.Future() for _ in range(10)]
+    futures += [asyncio.Task(asyncio.sleep(0)) for _ in range(5)]
+    futures += [asyncio.gather(asyncio.sleep(0)) for _ in range(5)]
+    for future in futures[:10]:
+        future.set_result(None)
+    done, _ = await asyncio.wait(futures)
+    print([futures.index(future) for future in done],
+          all(isinstance(future, asyncio.Future) for future in futures))
+
+
+async def start_eagerly(server):
+    async def child():
+        print("child")
+
+    asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
+    task = asyncio.create_task(child())
+    print("parent")
+    await task
+
+
+async def fail_eagerly(server):  # fail_eagerly finds: KeyError
+    asyncio.get_running_loop().set_task_factory(asyncio.eager_task_factory)
+    server.task = asyncio.create_task(library.fail(KeyError(1)))
+
+
+async def abandon_generator(server):
+    async def entries():
+        async with lock:
+            yield 1
+
+    lock = asyncio.Lock()
+    async for _ in entries():
+        break
+    async with lock:
+        print("released")
+
+
+async def handle_in_loop(server):
+    loop = asyncio.get_running_loop()
+    loop.set_exception_handler(lambda loop, context: print(repr(context["exception"])))
+    loop.call_soon(library.fail(library.Deposed()).send, None)
+
+
+async def wait_for_lock(server):
+    lock = threading.Lock()
+    assert lock.acquire(timeout=1) and not lock.acquire(blocking=False)
+    lock.acquire(timeout=0.001)  # wait_for_lock says: waits for another thread
+
+
 async def tell_date(server):
     print(logging.makeLogRecord({}).relativeCreated // 1000)
     time.time = lambda: 2e9  # date.today() gets past it, too
@@ -172,6 +227,14 @@ CASES = {name: case for name, case in globals().items() if inspect.iscoroutinefu
     "return": lambda s: EMPTY,
     "thread": lambda s: threading.Timer(1, print).start(),  # thread says: starts a thread
     "queue": lambda s: queue.Queue().get(),  # queue says: waits for another thread
+    "simple": lambda s: queue.SimpleQueue().get(timeout=1),  # simple says: waits for another
+    "joinable": lambda s: _thread.start_joinable_thread(int),  # joinable says: starts a thread
+    "shell": lambda s: system("true"),  # shell says: starts a process
+    "spawn": lambda s: os.posix_spawnp("true", ["true"], {}),  # spawn says: starts a process
+    "select": lambda s: select.select([], [], [], 0.001),  # select says: waits for a real file
+    "selector": lambda s: selectors.DefaultSelector().select(0.001),  # selector says: a real file
+    "alarm": lambda s: signal.alarm(100),  # alarm says: sets a real timer
+    "stop": lambda s: asyncio.get_running_loop().stop(),  # stop says: runs the event loop itself
     "socket": lambda s: socket.socket(),  # socket says: give your library a transport
     "nested": lambda s: asyncio.run(poll(s)),  # nested says: async def run(self)
     "logged": lambda s: library.swallow(ValueError("odd")),  # logged finds: ValueError: odd

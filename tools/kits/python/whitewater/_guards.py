@@ -1,14 +1,19 @@
 """Ends the run when a library wants something that the simulation can't do, and names the line."""
+import _queue
 import _thread
 import asyncio
 import builtins
+import gc
 import io
 import os
+import select
+import selectors
+import signal
 import socket
-import subprocess
+import sys
 import threading
-import time
-from typing import Any, NoReturn
+from collections.abc import Callable
+from typing import Any
 
 from . import _running
 from ._loop import Loop
@@ -28,14 +33,40 @@ PROCESS = "this starts a process, which Whitewater can't simulate; do the work i
 LOOP = ("Whitewater runs the event loop itself; await your coroutine in `async def run(self)` of "
         "your Server instead")
 TERMINAL = "an adapter has no terminal; use print(), whose lines go into the trace"
+WAIT = ("this waits for a real file or signal, or sets a real timer; use `await asyncio.sleep()`, "
+        "or Status.next_tick")
+
+# The interpreter raises these audit events, under whichever name a library has called it.
+EVENTS = {"_thread.start_new_thread": THREAD, "_thread.start_joinable_thread": THREAD,
+          "time.sleep": SLEEP, "builtins.input": TERMINAL, "builtins.breakpoint": TERMINAL}
+# These are harmless during an import, such as a socket that only probes for IPv6.
+EVENTS_IN_SERVERS = EVENTS | dict.fromkeys(
+    "socket.__new__ socket.bind socket.connect socket.sendto socket.sendmsg socket.getaddrinfo "
+    "socket.gethostbyname socket.gethostbyaddr socket.getnameinfo".split(), SOCKET) | dict.fromkeys(
+    "os.fork os.forkpty os.posix_spawn os.exec os.system subprocess.Popen "
+    "_posixsubprocess.fork_exec cpython.PyInterpreterState_New".split(), PROCESS)
 
 
-def forbid(owner: object, names: str, sentence: str) -> None:
-    def refuse(*arguments: object, **keywords: object) -> NoReturn:
-        mistake(sentence)
+def audit(event: str, arguments: object) -> None:
+    if event in EVENTS_IN_SERVERS and (_running.node or event in EVENTS):
+        mistake(EVENTS_IN_SERVERS[event])
 
-    for name in names.split():
-        setattr(owner, name, refuse)
+
+def in_server(*arguments: object, **keywords: object) -> bool:
+    return _running.node is not None
+
+
+def forbid(owner: object, names: str, sentence: str,
+           when: Callable[..., bool] | None = None) -> None:
+    """Guards functions that raise no audit event. `when` gets the arguments of each call."""
+    def guarded(real: Callable[..., object]) -> Callable[..., object]:
+        return lambda *arguments, **keywords: (
+            real(*arguments, **keywords) if when and not when(*arguments, **keywords)
+            else mistake(sentence))
+
+    # A class that is written in C refuses setattr(), so this changes the dict behind it.
+    members = gc.get_referents(vars(owner))[0] if isinstance(owner, type) else vars(owner)
+    members.update({name: guarded(getattr(owner, name)) for name in names.split()})
 
 
 def warn_of_files() -> None:
@@ -53,23 +84,24 @@ def warn_of_files() -> None:
 
 
 def install() -> None:
-    forbid(threading.Thread, "start", THREAD)
-    forbid(_thread, "start_new_thread", THREAD)
+    sys.addaudithook(audit)
     forbid(threading.Condition, "wait", BLOCK)
-    forbid(time, "sleep", SLEEP)
-    forbid(builtins, "input breakpoint", TERMINAL)
+    # Without a timeout, a second acquire() is the library's own deadlock, which is a finding.
+    forbid(_thread.LockType, "acquire", BLOCK,
+           lambda lock, blocking=True, timeout=-1: timeout > 0 and lock.locked())
+    forbid(_queue.SimpleQueue, "get", BLOCK,
+           lambda queue, block=True, timeout=None: block and timeout != 0 and queue.empty())
     forbid(asyncio, "run", LOOP)
-    forbid(Loop, "run_forever run_until_complete", LOOP)
+    forbid(Loop, "run_forever run_until_complete stop", LOOP)
     forbid(Loop, "run_in_executor", EXECUTOR)
     forbid(Loop, "subprocess_exec subprocess_shell", PROCESS)
     forbid(Loop, "create_connection create_server create_datagram_endpoint create_unix_connection "
            "create_unix_server getaddrinfo add_reader add_writer", SOCKET)
-
-
-def install_for_runs() -> None:
-    """Forbids what is harmless during an import, such as a socket that only probes for IPv6."""
-    forbid(socket.socket, "__init__ connect connect_ex bind accept send sendall sendto", SOCKET)
-    forbid(socket, "getaddrinfo gethostbyname", SOCKET)
-    forbid(subprocess.Popen, "__init__", PROCESS)
-    forbid(os, "fork system", PROCESS)
-    warn_of_files()
+    forbid(socket.socket, "accept send sendall", SOCKET, in_server)
+    forbid(select, "select", WAIT, in_server)
+    forbid(selectors.SelectSelector, "select", WAIT, in_server)
+    for poller in type(select.poll()), select.epoll:
+        forbid(poller, "poll", WAIT, in_server)
+    forbid(signal, "alarm setitimer pause sigwait sigwaitinfo sigtimedwait", WAIT, in_server)
+    forbid(os, "timerfd_create", WAIT, in_server)
+    sys._clear_internal_caches()

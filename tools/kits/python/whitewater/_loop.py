@@ -4,6 +4,7 @@ import heapq
 import inspect
 import itertools
 import math
+import sys
 from collections import Counter, deque
 from collections.abc import Callable, Iterator
 from contextvars import Context
@@ -36,7 +37,17 @@ class Future(StableHash, asyncio.Future[Any]):
     pass
 
 
-class Task(StableHash, asyncio.Task[Any]):
+class GatheringFuture(Future, getattr(asyncio.tasks, "_GatheringFuture")):  # type: ignore[misc]
+    pass
+
+
+class Task(Future, asyncio.Task[Any]):
+    def __init__(self, *arguments: Any, **keywords: Any) -> None:
+        super().__init__(*arguments, **keywords)
+        loop: Any = self.get_loop()
+        loop.tasks[self] = None
+        self.add_done_callback(loop.ended.append)
+
     def frames(self) -> Iterator[FrameType]:
         coroutine: Any = self.get_coro()
         while frame := getattr(coroutine, "cr_frame", None):
@@ -68,6 +79,11 @@ class Loop(asyncio.BaseEventLoop):
         self.tasks: dict[Task, None] = {}  # an ordered set, which keeps unfinished tasks alive
         self.ended: list[Task] = []
 
+    def enter(self) -> None:
+        """Makes this the running loop, which also closes the async generators that begin now."""
+        asyncio._set_running_loop(self)
+        sys.set_asyncgen_hooks(finalizer=getattr(self, "_asyncgen_finalizer_hook"))
+
     def time(self) -> float:
         return self.clock.read()
 
@@ -87,15 +103,6 @@ class Loop(asyncio.BaseEventLoop):
         heapq.heappush(self.timers, (when, next(serial_numbers), timer))
         return timer
 
-    def create_future(self) -> Future:
-        return Future(loop=self)
-
-    def create_task(self, coro: Any, **keywords: Any) -> Task:
-        task = Task(coro, loop=self, **keywords)
-        self.tasks[task] = None
-        task.add_done_callback(self.ended.append)
-        return task
-
     def add_signal_handler[*Ts](self, sig: int, callback: Callable[[*Ts], object],
                                 *args: *Ts) -> None:
         """Does nothing, because a simulated server gets no signals."""
@@ -105,6 +112,8 @@ class Loop(asyncio.BaseEventLoop):
         # and are ignored because the garbage collector decides when those run.
         if "handle" in context and not isinstance(context["exception"], self.expected_errors):
             crash(context["exception"])
+        if "handle" in context and self.get_exception_handler():
+            super().call_exception_handler(context)
 
     def next_timer(self) -> float:
         while self.timers and self.timers[0][2].cancelled():

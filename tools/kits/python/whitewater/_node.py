@@ -1,5 +1,4 @@
 """One start of a server: it runs the adapter until that is idle, and reports its status."""
-import asyncio
 import math
 import random
 from collections.abc import Callable
@@ -103,7 +102,7 @@ class Node:
 
     def run(self, callback: Callable[[], None]) -> None:
         """Runs the callback, the timers that are due, and all that follows from them."""
-        asyncio._set_running_loop(self.loop)
+        self.loop.enter()
         self.loop.call_soon(callback, context=self.context)
         if self.loop.timers:
             self.loop.release_timers()

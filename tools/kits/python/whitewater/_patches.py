@@ -5,6 +5,7 @@ import gc
 import os
 import random
 import sys
+import threading
 import time
 import uuid
 from collections.abc import Callable
@@ -13,10 +14,14 @@ from typing import Any
 
 from . import _running
 from ._clock import YEAR_2000
+from ._loop import Future, GatheringFuture, Task
+
+LOWEST_PROCESS_ID = 5_000_000  # Linux has none that high, so no real process shares it
 
 # The generator for a module that draws while it is imported, when no server runs. With
 # Needs.NEW_PROCESS, each start has another seed.
-import_random = random.Random(os.environ.get("WHITEWATER_START_SEED", ""))
+IMPORT_SEED = os.environ.get("WHITEWATER_START_SEED", "")
+import_random = random.Random(IMPORT_SEED)
 
 
 def now(clock_id: int = 0) -> float:
@@ -25,6 +30,11 @@ def now(clock_id: int = 0) -> float:
 
 def urandom(size: int, flags: int = 0) -> bytes:
     return (_running.node.entropy if _running.node else import_random).randbytes(size)
+
+
+def process_id() -> int:
+    seed = _running.node.start.seed if _running.node else int(IMPORT_SEED or 0)
+    return LOWEST_PROCESS_ID + seed % 1_000_000
 
 
 def draw(name: str, *arguments: Any, **keywords: Any) -> Any:
@@ -46,12 +56,19 @@ def event_loop() -> object:
 def replacements() -> dict[object, Callable[..., object]]:
     """Returns the simulated stand-in for each function of Python that a run must not depend on."""
     strftime, asctime, as_completed = time.strftime, time.asctime, asyncio.as_completed
+    kill, getpid = os.kill, os.getpid
     table: dict[object, Callable[..., object]] = {
         time.strftime: lambda format, when=None: strftime(format, when or time.localtime()),
         time.asctime: lambda when=None: asctime(when or time.localtime()),
         os.times: lambda: os.times_result((now(), 0.0, 0.0, 0.0, now())),
         os.urandom: urandom,
         os.getrandom: urandom,
+        os.getpid: process_id,
+        os.getppid: lambda: 1,
+        os.kill: lambda pid, signal: kill(getpid() if pid == process_id() else pid, signal),
+        threading.get_native_id: process_id,
+        uuid.getnode: lambda: process_id() | 1 << 40,  # that bit marks an address that is no MAC
+        asyncio.eager_task_factory: asyncio.create_eager_task_factory(Task),
         asyncio.get_event_loop: event_loop,
         asyncio.new_event_loop: event_loop,
         asyncio.set_event_loop: lambda loop: None,
@@ -65,9 +82,8 @@ def replacements() -> dict[object, Callable[..., object]]:
         table[getattr(time, name + "_ns")] = lambda clock_id=0: round(now() * 1e6) * 1000
     for convert in time.gmtime, time.localtime, time.ctime:
         table[convert] = lambda when=None, real=convert: real(now() if when is None else when)
-    for make in uuid.uuid1, getattr(uuid, "uuid6", uuid.uuid1):  # they would ask for a MAC address
-        table[make] = lambda node=None, clock_seq=None, real=make: real(
-            node or int.from_bytes(urandom(6)), clock_seq)
+    if ssl := sys.modules.get("ssl"):
+        table[ssl.RAND_bytes] = urandom
     for name in random.__all__:
         if hasattr(random.Random, name):
             table[getattr(random, name)] = partial(draw, name)
@@ -90,6 +106,12 @@ def install() -> None:
     os.environ["TZ"] = "UTC"
     time.tzset()
     replace_everywhere(replacements())
+    setattr(uuid, "_generate_time_safe", None)  # with it, uuid1() would read the clock in C
+    # asyncio creates each future and task under one of these names, and so do libraries.
+    for module in asyncio, asyncio.futures, asyncio.tasks:
+        vars(module).update({kind.__name__: kind for kind in (Future, Task)
+                             if hasattr(module, kind.__name__)})
+    setattr(asyncio.tasks, "_GatheringFuture", GatheringFuture)
 
     seed = random.Random.seed  # without an argument, the original takes a seed from the kernel
     setattr(random.Random, "seed",

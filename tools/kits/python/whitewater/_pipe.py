@@ -3,7 +3,6 @@ import os
 import signal
 import struct
 from collections.abc import Callable, Iterable
-from os import fork  # the kit later forbids os.fork
 from typing import NoReturn
 
 pack = struct.Struct("<Q").pack
@@ -113,7 +112,7 @@ class Pipe:
         then send other bytes in a search than in its replay.
         """
         from_child, to_parent = os.pipe()
-        if (child := fork()) == 0:
+        if (child := os.fork()) == 0:
             os.close(from_child)
             self.parent = open(to_parent, "wb")
             return True
