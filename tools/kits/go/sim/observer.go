@@ -25,10 +25,24 @@ func (n *Node) openDisk() {
 	n.Folder = Folder
 }
 
-// answerCall handles each system call of a server's goroutines. With files, the simulated disk
-// answers it. Otherwise, the kernel does, and the first change to a real file causes a warning.
+// refuse ends the run because of something that the calling goroutine has done.
+func refuse(deed string) {
+	if n := current.Load(); n != nil {
+		n.harness.Unobservable(placeOfCall() + " " + deed)
+		n.endProcess()
+	}
+}
+
+// answerCall handles each system call of a server's goroutines. Time and random numbers are always
+// simulated. With files, the simulated disk answers the other calls. Otherwise, the kernel does,
+// and the first change to a real file causes a warning.
 func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
 	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
+	if result, ok := call.AnswerForClock(); ok {
+		return result, 0
+	} else if name := call.RealSource(); name != "" {
+		refuse("uses " + name + ", which isn't simulated; use package time or crypto/rand")
+	}
 	if n != nil && n.HasFiles() {
 		if n.library.isWhole {
 			n.beforeFileCall()
@@ -61,7 +75,8 @@ func placeOfCall() string {
 	for frame, hasMore := frames.Next(); hasMore; frame, hasMore = frames.Next() {
 		name := packageOf(frame.Function)
 		switch root, _, _ := strings.Cut(name, "/"); root {
-		case "runtime", "internal", "whitewater", "syscall", "os", "io", "bufio", "fmt", "log":
+		case "runtime", "internal", "whitewater", "syscall", "os", "io", "bufio", "fmt", "log",
+			"sync", "time", "net":
 		default:
 			// If os.Symlink is inlined, its closure is named after the caller.
 			if name != "golang.org/x/sys/unix" && path.Base(path.Dir(frame.File)) != "os" {

@@ -48,7 +48,7 @@ func (d *driver) execute(event ww.Event) {
 
 // Observe reports to the checks some bytes that must be the same at this position for all servers
 // and all their starts, such as a checksum of the state at an index. Reports show the beginning, so
-// prefer text.
+// prefer text. The name of a sequence consists of letters, digits, '-', '_', and '.'.
 func (n *Node) Observe(sequence string, position uint64, data []byte) {
 	n.harness.Observe(ww.Observation{Sequence: sequence, Position: position, Data: data})
 }

@@ -15,6 +15,7 @@ func init() {
 		return runtime.NewWorld(seed, interrupt)
 	}
 	syscall.Observer = answerCall
+	runtime.Refuse = refuse
 	runtime.BeforeExit = func(panicked any) {
 		if n := current.Load(); n != nil {
 			if runtime.IsObserved() { // a goroutine of the server is exiting, not Status or the kit

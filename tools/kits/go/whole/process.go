@@ -48,9 +48,7 @@ func initializePackages(initialize func(), environment []string) {
 			seed, _ = strconv.ParseUint(value, 10, 64)
 		}
 	}
-	// No process of Linux has such an ID, so no signal can reach a real one.
-	const year2000, lowestID = 946684800e9, 5e6
-	syscall.ProcessID = lowestID + int(seed%1e6)
+	const year2000 = 946684800e9
 	process.now = year2000 - int64(seed%1e9)
 	// The seed is one more than the server's, which would otherwise draw the same numbers again.
 	process.world = runtime.NewWorld(seed+1, func(uintptr) {})

@@ -18,6 +18,9 @@ var activities = map[string]func(*server){"orders": noteOrders, "leftovers": not
 	"process": noteProcess, "sometimes": failSometimes, "asleep": sleepInKernel,
 	"decode": decodeNothing, "field": readNoField, "restore": restoreNothing,
 	"marshal": marshalBadly, "unmarshal": unmarshalBadly,
+	"worker": useRealWorker, "ticker": useRealTicker, "reset": resetRealTimer,
+	"device": readRandomDevice, "select": sleepInSelect, "observe": observeWithSpace,
+	"clocks":   noteClocks,
 	"defaults": func(*server) { noteDefaults() }}
 
 type server struct {

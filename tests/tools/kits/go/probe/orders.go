@@ -11,10 +11,12 @@ import (
 	"log"
 	"math/rand"
 	rand2 "math/rand/v2"
+	"os"
 	"reflect"
 	"runtime"
 	"sync"
 	"time"
+	"uuid"
 
 	"whitewater/ww"
 )
@@ -33,6 +35,9 @@ var sources = []struct {
 	{"rand.Read", func(see func(any)) { data := make([]byte, 3); rand.Read(data); see(data) }},
 	{"rand/v2", draws(rand2.Int64)},
 	{"crypto/rand", func(see func(any)) { see(crypto.Text()) }},
+	{"uuid-7", func(see func(any)) { see(uuid.NewV7()) }},
+	{"process-id", func(see func(any)) { see(os.Getpid()) }},
+	{"time-of-init", func(see func(any)) { see(time.Since(born)) }},
 	{"shared-source", func(see func(any)) { see(sharedSource.Int63()) }},
 	{"clock-as-seed", func(see func(any)) { see(rand.NewSource(time.Now().UnixNano()).Int63()) }},
 	{"strings-9", mapOf(9, text)}, {"strings-100", mapOf(100, text)},

@@ -19,6 +19,8 @@ const (
 	interrupts     = "@ InterruptWorld(sys.GetCallerPC());"
 	locks          = "@ wwInterrupt(sys.GetCallerPC());"
 	diverts        = " { return wwDivert(runtime.PlaceOfStack(), trap, a1, a2, a3, "
+	stubs          = "syscall/zsyscall_linux_" + runtime.GOARCH + ".go"
+	timers         = "runtime/time.go"
 	signals        = "runtime/sigqueue.go"
 	unlessWhole    = "@ if IsWhole() { return };"
 	drawsFromWorld = "runtime_rand runtime.wwRandom"
@@ -68,10 +70,18 @@ var hooks = []hook{
 	{signals, "func signal_ignore(…{", unlessWhole},
 	{signals, "func signalWaitUntilIdle() {", unlessWhole},
 	{"os/signal/signal_unix.go", "func loop() {", "@ if wwIsWhole() { return };"},
-	{"syscall/zsyscall_linux_" + runtime.GOARCH + ".go", "func Getpid(…{",
-		"@ if ProcessID != 0 { return ProcessID };"},
-	{"syscall/zsyscall_linux_" + runtime.GOARCH + ".go", "func Getppid(…{",
-		"@ if ProcessID != 0 { return 1 };"},
+
+	// The process ID, and the clocks, timers, and goroutines that belong to no server
+	{stubs, "func Getpid(…{", "@ if true { return wwProcessID() };"},
+	{stubs, "func Getppid(…{", "@ if true { return 1 };"},
+	{calls, "\tvar errno uintptr", "@; a1 = wwRealProcess(trap, a1)"},
+	{"syscall/*syscall_linux_" + runtime.GOARCH + ".go", "func Gettimeofday(…{",
+		"@ if wwReadsClock(tv) { return };"},
+	{"syscall/syscall_linux_" + runtime.GOARCH + ".go", "ettimeofday(&tv)", "@; wwReadsClock(&tv)"},
+	{timers, "\treturn time_now()", "if !mainInitDone.Load() { return wwTimeOfInit() }; @"},
+	{timers, ") maybeRunChan(…{", "@ wwUsesTimer(t);"},
+	{timers, "func resetTimer(…{", "@ wwUsesTimer(&t.timer);"},
+	{proc, "\t\tready(gp, traceskip, true)\n\t})", "@; wwHasWoken(gp)"},
 
 	// Channels and locks, before which a goroutine may yield or stall
 	{channels, "func chansend1(…{", interrupts},
@@ -90,8 +100,8 @@ var hooks = []hook{
 	{"runtime/select.go", "cheaprandn(uint32(norder + 1))", "wwChoose(uint32(norder + 1))"},
 	// A timer draws its tie-breaker when it is set, not when it joins the heap. A select adds its
 	// timers in the order of their addresses, which differs between runs.
-	{"runtime/time.go", "t.rand = cheaprand()", "_ = 0"},
-	{"runtime/time.go", "*timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
+	{timers, "t.rand = cheaprand()", "_ = 0"},
+	{timers, "*timer) modify(…{", "@ if t.isFake { t.rand = wwChoose(1 << 31) };"},
 	{"runtime/sema.go", "func internal_sync_nanotime() int64 {",
 		"@ if w := wwOf(getg()); w != nil { return w.bubble.now };"},
 	{"math/rand/rand.go", "runtime_rand runtime.rand", drawsFromWorld},
@@ -101,6 +111,11 @@ var hooks = []hook{
 	{"math/rand/rng.go", "type rngSource struct {", "@ wwWorld uint64;"},
 	{"math/rand/rng.go", ") Seed(seed int64) {", "@ rng.wwWorld = wwWorldID();"},
 	{"math/rand/rng.go", ") Uint64() uint64 {", "@ if rng.wwIsShared() { return runtime_rand() };"},
+	// NewV7 remembers its latest time. Each server has its own sync.Pool, so that holds the time.
+	{"uuid/uuid.go", "v7mu …sync.Mutex", "@; wwLast sync.Pool"},
+	{"uuid/uuid.go", "v7mu.Lock()",
+		"@; last, _ := wwLast.Get().([2]uint64); v7lastSecs, v7lastTimestamp = last[0], last[1]"},
+	{"uuid/uuid.go", "v7mu.Unlock()", "wwLast.Put([2]uint64{v7lastSecs, v7lastTimestamp}); @"},
 	{"crypto/internal/sysrand/rand.go", "func Read(b []byte) {", "@ if wwFill(b) { return };"},
 
 	// Patches that make the order of maps and sync.Pool repeatable, and the same on all processors

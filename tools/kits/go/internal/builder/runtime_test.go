@@ -39,8 +39,8 @@ func TestRefusalOfANewerGoSaysWhatFails(t *testing.T) {
 		`rand.go has "func b(" 0 times`:       {{file, "func a(", ""}, {file, "func b(", ""}},
 		"undefined: renamed":                  {{file, place, "@ renamed();"}},
 		"crypto/rand: the seed has no effect": {{file, place, "@ b = nil;"}},
-		"crypto/rand: two processes differ": {{file, "import (", `@ "os"`},
-			{file, place, "@ b[0], b[1], b = byte(os.Getpid()), byte(os.Getpid()>>8), b[2:];"}},
+		"crypto/rand: two processes differ": {{file, "import (", `@ "syscall"`},
+			{file, place, "@ id := syscall.Gettid(); b[0], b[1], b = byte(id), byte(id>>8), b[2:];"}},
 	} {
 		message := fmt.Sprint(tryNewerGo(t, spoilers...))
 		for _, part := range []string{"go1.99.0 can't", words, "GOTOOLCHAIN=go1."} {

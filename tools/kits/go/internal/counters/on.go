@@ -14,16 +14,18 @@ import (
 )
 
 var (
-	// process makes the name of the counter file unique. The process ID isn't enough, because
-	// Whitewater loads one adapter after another into its own process. A random name wouldn't do
-	// either, because package sim makes random numbers repeat.
-	process = fmt.Sprintf("%d.%d", os.Getpid(), time.Now().UnixNano())
+	// process makes the name of the counter file unique. Package sim makes the process ID and random
+	// numbers repeat, and also the clock until main begins. So this holds a later, real time.
+	process string
 
 	lastFolder string
 )
 
 // SaveIn replaces this process's file in a folder, for `go tool covdata`.
 func SaveIn(folder string) {
+	if process == "" {
+		process = fmt.Sprintf("%d.%d", os.Getpid(), time.Now().UnixNano())
+	}
 	if err := save(folder); err != nil {
 		fmt.Fprintln(os.Stderr, "the counters for --coverage can't be saved:", err)
 		os.Exit(2)

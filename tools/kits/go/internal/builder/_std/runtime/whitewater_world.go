@@ -61,6 +61,7 @@ type World struct {
 	program wwStream // for math/rand and crypto/rand
 	choices wwStream // for the next goroutine, select, and timers that are due together
 
+	processID  int
 	interrupt  func(pc uintptr)
 	refuse     func(call string) // rejects a call that bypasses the simulated disk; nil without one
 	insertions wwInsertions
@@ -81,7 +82,8 @@ type wwGoroutine struct {
 func NewWorld(seed uint64, interrupt func(pc uintptr)) *World {
 	w := wwKept
 	if wwKept = nil; w == nil {
-		w = &World{}
+		Gosched() // lets goroutines outside of servers reach their waits, for wwHasWoken
+		w = &World{processID: LowestProcessID + int(seed%1e6)}
 		w.bubble.id, w.bubble.world, w.bubble.active = bubbleGen.Add(1), w, 1
 	}
 	w.program, w.choices, w.interrupt = wwStream(wwMix(seed)), wwStream(wwMix(^seed)), interrupt
@@ -184,6 +186,7 @@ func wwWillPark(reason waitReason) {
 	switch w := wwOf(getg()); {
 	case w == nil:
 	case reason == waitReasonIOWait:
+		wwRefuse("waits for a real socket or pipe; use the simulated network")
 		fatal("a goroutine waits for a real socket or pipe, so use the simulated network")
 	case getg() == w.driver.ptr() && wwIsBlocked(reason):
 		fatal("Status must not block, so read the fields without their lock")

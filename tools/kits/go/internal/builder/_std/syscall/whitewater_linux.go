@@ -25,8 +25,29 @@ var Observer func(number uintptr, arguments wwArguments) (uintptr, Errno)
 //go:linkname wwKernel
 var wwKernel func(number uintptr, arguments wwArguments) (uintptr, Errno)
 
-// ProcessID is the result of Getpid, unless it is 0.
-var ProcessID int
+func wwProcessID() int { return runtime.ProcessID() }
+
+// wwRealProcess returns the first argument of a system call for the kernel, so that a server can
+// still signal itself. Package whole simulates signals instead.
+//
+//go:nosplit
+func wwRealProcess(number, first uintptr) uintptr {
+	const pidfdOpen = 434
+	if (number == SYS_KILL || number == pidfdOpen) && !runtime.IsWhole() &&
+		(int(first) == runtime.ProcessID() || first == runtime.LowestProcessID) {
+		first, _ = rawSyscallNoError(SYS_GETPID, 0, 0, 0)
+	}
+	return first
+}
+
+// wwReadsClock stores the time of the caller's server. It returns false outside of any.
+func wwReadsClock(time *Timeval) bool {
+	now := runtime.ClockOfWorld()
+	if now != 0 {
+		*time = NsecToTimeval(now)
+	}
+	return now != 0
+}
 
 //go:nosplit
 func wwDiverts(number uintptr) bool {
