@@ -40,6 +40,11 @@ impl Clock {
         self.elapsed.set(self.duration(now_us));
     }
 
+    /// Moves the clock past any likely deadline. Call it only once the server has ended.
+    pub fn skip_a_day(&self) {
+        self.elapsed.set(self.elapsed.get() + Duration::from_secs(86_400));
+    }
+
     fn origin(&self) -> Instant {
         *self.origin.get_or_init(Instant::now)
     }

@@ -58,15 +58,17 @@
 //! - Each start of a server has its own thread-local variables. Statics are shared by the servers,
 //!   but begin afresh whenever none is running: see [`Raft::keeps_statics`].
 //! - Each panic is a finding, even if the library catches it.
-//! - Starting a thread, letting it sleep, or opening a socket ends the run, and names the caller.
-//!   So does blocking the thread, as with a `std::sync::Mutex` that another task holds.
+//! - Each start of a server has its own process ID.
+//! - Starting a thread or a process, sleeping, waiting with a timeout, or opening a socket ends the
+//!   run, and names the caller. So does blocking the thread, as with a `std::sync::Mutex` that
+//!   another task holds.
 //!
 //! # Rarer limits
 //!
 //! - The clock stands still during a step, so a loop that waits for it must await something.
 //! - `select!` of `futures` makes the same choices for each seed, because a counter seeds it.
-//! - Files, the process ID, name resolution, and system calls that bypass the C library are real.
-//!   So is everything in another shared library that the adapter loads.
+//! - Files, including `/dev/urandom`, name resolution, and system calls that bypass the C library
+//!   are real. So is everything in another shared library that the adapter loads.
 //! - A search formats no log lines. So a replay may differ from it if the arguments of a log line
 //!   draw random numbers or create a `HashMap`.
 //! - The servers share their statics, so don't install a global logger in `start`.

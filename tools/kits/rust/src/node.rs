@@ -84,6 +84,8 @@ pub(crate) struct Node {
     pub is_recorded: bool,
     pub apply_delay_us: Cell<u64>,
     pub incarnation: u64,
+    /// The simulated process ID. Linux has none that high, so no real process shares it.
+    pub process_id: i32,
     /// The number of servers in the initial configuration.
     pub initial_members: usize,
     pub clock: Clock,
@@ -126,6 +128,7 @@ impl Node {
             is_recorded: from.is_recorded != 0,
             apply_delay_us: Cell::new(from.apply_delay_us),
             incarnation: from.incarnation,
+            process_id: 5_000_000 + (from.seed % 1_000_000) as i32,
             initial_members: from.member_count as usize,
             clock: Clock::new(from, timeout),
             random: Random::new(from.seed),

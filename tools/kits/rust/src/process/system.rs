@@ -1,4 +1,5 @@
-//! Answers a server's calls of the C library: for time, random numbers, threads, and sockets.
+//! Answers a server's calls of the C library: for time, random numbers, threads, processes, and
+//! sockets.
 
 use std::ffi::{CStr, c_char, c_int, c_long, c_uint, c_void};
 use std::ptr;
@@ -10,6 +11,7 @@ use crate::node::{self, Node};
 
 const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
 const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
+const SYS_CLOCK_GETTIME: c_long = if cfg!(target_arch = "x86_64") { 228 } else { 113 };
 const FUTEX_COMMAND_MASK: usize = 0x7f; // the higher bits are flags
 const FUTEX_WAIT: usize = 0;
 const FUTEX_WAIT_BITSET: usize = 9;
@@ -63,6 +65,29 @@ intercept! {
         Some(0)
     }
 
+    fn gettimeofday(node, time: *mut [i64; 2], zone: usize) -> c_int {
+        let now = node.clock.since_1970();
+        // SAFETY: The caller passes room for seconds and microseconds, or null.
+        *unsafe { time.as_mut() }? = [now.as_secs() as i64, now.subsec_micros().into()];
+        Some(0)
+    }
+
+    fn time(node, room: *mut i64) -> i64 {
+        let now = node.clock.since_1970().as_secs() as i64;
+        // SAFETY: The caller passes room for the result, or null.
+        unsafe { room.as_mut() }.into_iter().for_each(|room| *room = now);
+        Some(now)
+    }
+
+    fn getpid(node,) -> c_int { Some(node.process_id) }
+    fn getppid(_,) -> c_int { Some(1) }
+
+    fn getentropy(_, room: *mut u8, size: usize) -> c_int {
+        // SAFETY: Both functions have the same contract.
+        unsafe { getrandom(room, size, 0) };
+        Some(0)
+    }
+
     fn getrandom(node, room: *mut u8, size: usize, flags: c_uint) -> isize {
         for offset in 0..size {
             // SAFETY: The caller passes room for this many bytes.
@@ -73,15 +98,19 @@ intercept! {
 
     // The crate getrandom comes here before its version 0.3. On Linux, a variadic function gets
     // its integers like any other.
-    fn syscall(_, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
+    fn syscall(node, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
         -> isize {
-        if number == SYS_FUTEX && matches!(b & FUTEX_COMMAND_MASK, FUTEX_WAIT | FUTEX_WAIT_BITSET) {
+        let waits = matches!(b & FUTEX_COMMAND_MASK, FUTEX_WAIT | FUTEX_WAIT_BITSET);
+        // SAFETY: Each system call has the arguments of its function.
+        match number {
             // Nothing can end this wait, and a lock tries again after an error. The panic can't
             // leave this function, so it aborts the process.
-            panic!("{} blocks the only thread", caller());
+            SYS_FUTEX if waits && d == 0 => panic!("{} blocks the only thread", caller()),
+            SYS_FUTEX if waits => refuse_sleep(node).map(|result| result as isize),
+            SYS_GETRANDOM => Some(unsafe { getrandom(a as _, b, 0) }),
+            SYS_CLOCK_GETTIME => Some(unsafe { clock_gettime(a as _, b as _) } as isize),
+            _ => None,
         }
-        // SAFETY: The system call has the arguments of the function.
-        (number == SYS_GETRANDOM).then(|| unsafe { getrandom(a as _, b, 0) })
     }
 
     // From version 0.3 on, the crate getrandom finds the function `getrandom` with `dlsym`.
@@ -114,23 +143,47 @@ intercept! {
         Some(EPERM)
     }
 
-    fn nanosleep(_, duration: usize, rest: usize) -> c_int {
-        // SAFETY: While a server runs, our `clock_nanosleep` reads none of its arguments.
-        unsafe { clock_nanosleep(0, 0, duration, rest) };
+    fn fork(node,) -> c_int {
+        forbid(node, "starts a process", "do its work in this one");
         Some(-1)
+    }
+
+    fn posix_spawnp(_, id: usize, file: usize, a: usize, b: usize, c: usize, d: usize) -> c_int {
+        // SAFETY: While a server runs, our `fork` only ends the run.
+        unsafe { fork() };
+        Some(EPERM)
     }
 
     // Returning an error makes std's `sleep` panic. That ends a loop that would poll and sleep
     // forever.
     fn clock_nanosleep(node, clock: c_int, flags: c_int, duration: usize, rest: usize) -> c_int {
-        forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
-        Some(EPERM)
+        refuse_sleep(node).map(|_| EPERM)
+    }
+
+    fn nanosleep(node, duration: usize, rest: usize) -> c_int { refuse_sleep(node) }
+    fn usleep(node, duration: c_uint) -> c_int { refuse_sleep(node) }
+    fn sleep(node, duration: c_uint) -> c_int { refuse_sleep(node) }
+
+    // A runtime of tokio asks for events without a timeout, which is no wait.
+    fn epoll_wait(node, poller: c_int, events: usize, count: c_int, timeout: c_int) -> c_int {
+        if timeout == 0 { None } else { refuse_sleep(node) }
+    }
+
+    fn poll(node, files: usize, count: usize, timeout: c_int) -> c_int {
+        if timeout == 0 { None } else { refuse_sleep(node) }
     }
 
     fn socket(node, domain: c_int, kind: c_int, protocol: c_int) -> c_int {
         forbid(node, "opens a socket", "use `whitewater::send` or `call`");
         Some(-1)
     }
+}
+
+/// Ends the run because of a wait in real time, and returns the result of a call that has failed.
+fn refuse_sleep(node: &Node) -> Option<c_int> {
+    forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
+    node.clock.skip_a_day(); // `recv_timeout` tries again until its deadline has passed
+    Some(-1)
 }
 
 /// Ends the run, and sets `errno` for the call that must now fail.

@@ -22,6 +22,9 @@ pub const DEEDS: &[Deed] = &[
     ("unwind", || panic::resume_unwind(Box::new(()))),
     ("thread", start_thread),
     ("sleep", poll_forever),
+    ("timeout", wait_for_message),
+    ("park", park),
+    ("process", start_process),
     ("socket", listen),
     ("endless-actions", || repeat(|| whitewater::take_snapshot(1))),
     ("endless-bytes", || repeat(|| send(2, message(300 << 20)))),
@@ -74,6 +77,19 @@ fn poll_forever() {
     loop {
         thread::sleep(Duration::from_millis(1));
     }
+}
+
+fn wait_for_message() {
+    let (_sender, receiver) = std::sync::mpsc::channel::<()>();
+    _ = receiver.recv_timeout(Duration::from_secs(60));
+}
+
+fn park() {
+    thread::park_timeout(Duration::from_millis(1));
+}
+
+fn start_process() {
+    _ = std::process::Command::new("true").status();
 }
 
 fn listen() {

@@ -75,6 +75,7 @@ fn draw() {
     note("hash", (0..20).collect::<HashSet<_>>());
     note("instant", Instant::now());
     note("system-time", SystemTime::now());
+    note("process-id", std::process::id());
     note("tokio-select", flip(async || tokio::select! { a = ready(0) => a, b = ready(1) => b }));
     note("tokio-watch", order_of_watchers());
     note("futures-select", flip(select_of_futures));
