@@ -38,9 +38,10 @@
 // A loop that computes for 3 seconds is reported with its stack. With a newer Go than it supports,
 // the build tests its changes to the runtime, and stops if one doesn't work. Set GOTOOLCHAIN then.
 //
-// Each start has its own process ID. Thread IDs, CPU times, unix.Getpid, and a clock that is
-// reached through go:linkname are real. A goroutine that an init function has started runs in real
-// time, so the run ends if a server wakes it.
+// Each start has its own process ID. Of the system calls for time and random numbers, only
+// clock_gettime, nanosleep, and getrandom are simulated. Thread IDs, unix.Getpid, and a clock that
+// is reached through go:linkname are real. A goroutine that an init function has started runs in
+// real time, so the run ends if a server wakes it.
 //
 // A panic of a server is reported with its message and its stack, so the ID of the failure doesn't
 // depend on what the library prints. If your adapter recovers a panic, call

@@ -38,12 +38,10 @@ func refuse(deed string) {
 // and the first change to a real file causes a warning.
 func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.Errno) {
 	call, n := files.Call{Number: number, Arguments: arguments}, current.Load()
-	if result, ok := call.AnswerForClock(); ok {
-		return result, 0
-	} else if name := call.RealSource(); name != "" {
-		refuse("uses " + name + ", which isn't simulated; use package time or crypto/rand")
-	}
-	if n != nil && n.HasFiles() {
+	if call.IsForClock() {
+		result, err, _ := call.AnswerForMachine(nil)
+		return result, err
+	} else if n != nil && n.HasFiles() {
 		if n.library.isWhole {
 			n.beforeFileCall()
 		}

@@ -2,12 +2,9 @@
 import _queue
 import _thread
 import asyncio
-import builtins
 import gc
-import io
 import os
 import select
-import selectors
 import signal
 import socket
 import sys
@@ -47,9 +44,15 @@ EVENTS_IN_SERVERS = EVENTS | dict.fromkeys(
     "_posixsubprocess.fork_exec cpython.PyInterpreterState_New".split(), PROCESS)
 
 
-def audit(event: str, arguments: object) -> None:
+def audit(event: str, arguments: tuple[Any, ...]) -> None:
     if event in EVENTS_IN_SERVERS and (_running.node or event in EVENTS):
         mistake(EVENTS_IN_SERVERS[event])
+    # A real file is no error, because it may be a log. An import writes its cache with os.open(),
+    # which has no mode, and then opens that descriptor.
+    if event == "open" and _running.node and not isinstance(arguments[0], int):
+        if set(arguments[1] or "") & set("wax+"):
+            warn_once("this writes a real file, which the checks don't see; save the term, the "
+                      "vote, and the log with start.disk.save()")
 
 
 def in_server(*arguments: object, **keywords: object) -> bool:
@@ -69,20 +72,6 @@ def forbid(owner: object, names: str, sentence: str,
     members.update({name: guarded(getattr(owner, name)) for name in names.split()})
 
 
-def warn_of_files() -> None:
-    """Makes open() warn when a server writes a real file. That is no error: it may be a log."""
-    real_open = open
-
-    def watched_open(file: Any, mode: str = "r", *arguments: Any, **keywords: Any) -> Any:
-        if _running.node and set(mode) & set("wax+"):
-            warn_once("this writes a real file, which the checks don't see; save the term, the "
-                      "vote, and the log with start.disk.save()")
-        return real_open(file, mode, *arguments, **keywords)
-
-    for module in builtins, io:
-        setattr(module, "open", watched_open)
-
-
 def install() -> None:
     sys.addaudithook(audit)
     forbid(threading.Condition, "wait", BLOCK)
@@ -99,7 +88,6 @@ def install() -> None:
            "create_unix_server getaddrinfo add_reader add_writer", SOCKET)
     forbid(socket.socket, "accept send sendall", SOCKET, in_server)
     forbid(select, "select", WAIT, in_server)
-    forbid(selectors.SelectSelector, "select", WAIT, in_server)
     for poller in type(select.poll()), select.epoll:
         forbid(poller, "poll", WAIT, in_server)
     forbid(signal, "alarm setitimer pause sigwait sigwaitinfo sigtimedwait", WAIT, in_server)

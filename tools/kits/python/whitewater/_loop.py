@@ -4,7 +4,6 @@ import heapq
 import inspect
 import itertools
 import math
-import sys
 from collections import Counter, deque
 from collections.abc import Callable, Iterator
 from contextvars import Context
@@ -79,11 +78,6 @@ class Loop(asyncio.BaseEventLoop):
         self.tasks: dict[Task, None] = {}  # an ordered set, which keeps unfinished tasks alive
         self.ended: list[Task] = []
 
-    def enter(self) -> None:
-        """Makes this the running loop, which also closes the async generators that begin now."""
-        asyncio._set_running_loop(self)
-        sys.set_asyncgen_hooks(finalizer=getattr(self, "_asyncgen_finalizer_hook"))
-
     def time(self) -> float:
         return self.clock.read()
 
@@ -112,7 +106,7 @@ class Loop(asyncio.BaseEventLoop):
         # and are ignored because the garbage collector decides when those run.
         if "handle" in context and not isinstance(context["exception"], self.expected_errors):
             crash(context["exception"])
-        if "handle" in context and self.get_exception_handler():
+        elif "handle" in context and self.get_exception_handler():
             super().call_exception_handler(context)
 
     def next_timer(self) -> float:

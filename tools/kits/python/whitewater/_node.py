@@ -1,6 +1,8 @@
 """One start of a server: it runs the adapter until that is idle, and reports its status."""
+import asyncio
 import math
 import random
+import sys
 from collections.abc import Callable
 from contextvars import copy_context
 
@@ -102,7 +104,9 @@ class Node:
 
     def run(self, callback: Callable[[], None]) -> None:
         """Runs the callback, the timers that are due, and all that follows from them."""
-        self.loop.enter()
+        asyncio._set_running_loop(self.loop)
+        # An async generator keeps the hook of its first iteration, so its own loop closes it.
+        sys.set_asyncgen_hooks(finalizer=getattr(self.loop, "_asyncgen_finalizer_hook"))
         self.loop.call_soon(callback, context=self.context)
         if self.loop.timers:
             self.loop.release_timers()

@@ -5,7 +5,6 @@ import gc
 import os
 import random
 import sys
-import threading
 import time
 import uuid
 from collections.abc import Callable
@@ -66,7 +65,6 @@ def replacements() -> dict[object, Callable[..., object]]:
         os.getpid: process_id,
         os.getppid: lambda: 1,
         os.kill: lambda pid, signal: kill(getpid() if pid == process_id() else pid, signal),
-        threading.get_native_id: process_id,
         uuid.getnode: lambda: process_id() | 1 << 40,  # that bit marks an address that is no MAC
         asyncio.eager_task_factory: asyncio.create_eager_task_factory(Task),
         asyncio.get_event_loop: event_loop,
@@ -109,9 +107,7 @@ def install() -> None:
     setattr(uuid, "_generate_time_safe", None)  # with it, uuid1() would read the clock in C
     # asyncio creates each future and task under one of these names, and so do libraries.
     for module in asyncio, asyncio.futures, asyncio.tasks:
-        vars(module).update({kind.__name__: kind for kind in (Future, Task)
-                             if hasattr(module, kind.__name__)})
-    setattr(asyncio.tasks, "_GatheringFuture", GatheringFuture)
+        vars(module).update(Future=Future, Task=Task, _GatheringFuture=GatheringFuture)
 
     seed = random.Random.seed  # without an argument, the original takes a seed from the kernel
     setattr(random.Random, "seed",

@@ -32,7 +32,6 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
     hello = encode_hello(checked.instance("the second argument of serve()", raft, Raft))
     check_methods(adapter, raft)
     refuse_modules_of_change()
-    _guards.warn_of_files()
     gc.disable()  # a finalizer of one server must not run while another one does
     gc.freeze()
     while True:

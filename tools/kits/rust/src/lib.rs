@@ -67,8 +67,9 @@
 //!
 //! - The clock stands still during a step, so a loop that waits for it must await something.
 //! - `select!` of `futures` makes the same choices for each seed, because a counter seeds it.
-//! - Files, including `/dev/urandom`, name resolution, and system calls that bypass the C library
-//!   are real. So is everything in another shared library that the adapter loads.
+//! - Files, name resolution, system calls that bypass the C library, and its clocks that std
+//!   doesn't use, such as `gettimeofday`, are real. So is everything in another shared library that
+//!   the adapter loads.
 //! - A search formats no log lines. So a replay may differ from it if the arguments of a log line
 //!   draw random numbers or create a `HashMap`.
 //! - The servers share their statics, so don't install a global logger in `start`.

@@ -30,20 +30,13 @@ func useRealTicker(*server) { <-realTicker.C }
 
 func resetRealTimer(*server) { realTimer.Reset(time.Millisecond) }
 
-func readRandomDevice(*server) { _, _ = os.Open("/dev/urandom") }
-
-func sleepInSelect(*server) { _, _ = syscall.Select(0, nil, nil, nil, &syscall.Timeval{Usec: 1}) }
-
 func observeWithSpace(s *server) { s.Observe("applied state", 1, nil) }
 
 func noteClocks(*server) {
 	before := time.Now()
 	_ = syscall.Nanosleep(&syscall.Timespec{Nsec: 5e6}, nil)
-	var day syscall.Timeval
 	var clock syscall.Timespec
-	_ = syscall.Gettimeofday(&day)
-	seconds, _ := syscall.Time(nil)
 	_, _, _ = syscall.Syscall(syscall.SYS_CLOCK_GETTIME, 0, uintptr(unsafe.Pointer(&clock)), 0)
-	note(time.Since(before) >= 5*time.Millisecond, time.Since(born).Round(time.Minute), day.Sec,
-		seconds, clock.Sec, syscall.Kill(os.Getpid(), 0))
+	note(time.Since(before) >= 5*time.Millisecond, time.Since(born).Round(time.Minute), clock.Sec,
+		syscall.Kill(os.Getpid(), 0))
 }

@@ -92,8 +92,6 @@ final class Habits {
           host.log("saw " + new Date().toInstant());
           host.log("saw " + Calendar.getInstance().toInstant());
           host.log("saw " + host.clock().instant());
-          var jvm = ManagementFactory.getRuntimeMXBean();
-          host.log("saw " + Instant.ofEpochMilli(jvm.getStartTime()).plusMillis(jvm.getUptime()));
         });
   }
 

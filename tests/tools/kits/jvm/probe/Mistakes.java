@@ -104,6 +104,10 @@ final class Mistakes {
     }
   }
 
+  static void waitsBriefly(Host host) throws Exception {
+    new CompletableFuture<Void>().get(100, TimeUnit.NANOSECONDS);
+  }
+
   static void selects(Host host) throws IOException {
     try (Selector selector = Selector.open()) {
       selector.select(1);

@@ -4,9 +4,11 @@
 package files
 
 import (
+	"math/rand"
 	"path"
 	"strings"
 	"syscall"
+	"time"
 )
 
 // Machine is the simulated host of a server under package whole: its name, its output, and its
@@ -27,14 +29,18 @@ const (
 // AnswerForMachine answers a call that would reveal the real machine, such as uname or getrandom.
 // For any other call, ok is false.
 func (c Call) AnswerForMachine(m Machine) (result uintptr, err syscall.Errno, ok bool) {
-	if result, ok = c.AnswerForClock(); ok {
-		return result, 0, true
-	}
 	c.modernize()
 	if result, err = c.answerForDevice(m); err == unknownCall {
 		result, err = c.answerForSystem(m)
 	}
 	return result, err, err != unknownCall
+}
+
+// IsForClock returns true for a call for the time, a sleep, or random bytes. AnswerForMachine needs
+// no Machine for those.
+func (c Call) IsForClock() bool {
+	return c.Number == syscall.SYS_CLOCK_GETTIME || c.Number == syscall.SYS_NANOSLEEP ||
+		c.Number == sysGetrandom
 }
 
 // answerForDevice handles the three standard descriptors, and /dev/urandom.
@@ -62,14 +68,16 @@ func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 	return 0, 0
 }
 
-// answerForSystem answers the calls that would reveal the real machine, such as its name or
-// memory, with values that are the same everywhere. It returns unknownCall for all other calls.
+// answerForSystem answers the calls that would reveal the real machine, such as its name, memory,
+// or clock, with values that are the same everywhere. It returns unknownCall for all other calls.
 func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 	switch c.Number {
 	case syscall.SYS_OPENAT, sysFstatat, syscall.SYS_READLINKAT:
 		return c.answerForSpecialFile(path.Clean(c.text(1)))
 	case syscall.SYS_GETCWD:
 		return uintptr(copy(c.Buffer(0), Folder+"\x00")), 0
+	case sysGetrandom:
+		return fillAtRandom(c.Buffer(0)), 0
 	case syscall.SYS_UNAME:
 		fields := (*[6][65]byte)(c.Pointer(0))
 		*fields = [6][65]byte{}
@@ -81,6 +89,10 @@ func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 			syscall.Sysinfo_t{Totalram: 16 << 30, Freeram: 8 << 30, Unit: 1}
 	case syscall.SYS_GETRUSAGE:
 		*(*syscall.Rusage)(c.Pointer(1)) = syscall.Rusage{}
+	case syscall.SYS_CLOCK_GETTIME:
+		*(*syscall.Timespec)(c.Pointer(1)) = syscall.NsecToTimespec(time.Now().UnixNano())
+	case syscall.SYS_NANOSLEEP:
+		time.Sleep(time.Duration((*syscall.Timespec)(c.Pointer(0)).Nano()))
 	case syscall.SYS_KILL:
 		if c.Integer(0) != syscall.Getpid() {
 			return 0, syscall.ESRCH
@@ -109,4 +121,11 @@ func (c *Call) answerForSpecialFile(name string) (uintptr, errno) {
 		return 2, 0
 	}
 	return 0, unknownCall
+}
+
+func fillAtRandom(room []byte) uintptr {
+	for i := range room {
+		room[i] = byte(rand.Uint32())
+	}
+	return uintptr(len(room))
 }

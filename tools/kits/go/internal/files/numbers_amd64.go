@@ -61,7 +61,6 @@ func (c *Call) become(number uintptr, arguments ...Argument) {
 }
 
 func init() {
-	realWaits[syscall.SYS_SELECT], realWaits[syscall.SYS_POLL] = "select", "poll"
 	forbidden[syscall.SYS_FORK], forbidden[syscall.SYS_VFORK] = "fork", "vfork"
 	pathCalls[syscall.SYS_CHOWN] = pathCall{"chown", 0, changes, exists}
 	pathCalls[syscall.SYS_LCHOWN] = pathCall{"lchown", 0, changes, exists}

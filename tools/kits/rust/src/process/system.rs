@@ -11,7 +11,6 @@ use crate::node::{self, Node};
 
 const SYS_GETRANDOM: c_long = if cfg!(target_arch = "x86_64") { 318 } else { 278 };
 const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
-const SYS_CLOCK_GETTIME: c_long = if cfg!(target_arch = "x86_64") { 228 } else { 113 };
 const FUTEX_COMMAND_MASK: usize = 0x7f; // the higher bits are flags
 const FUTEX_WAIT: usize = 0;
 const FUTEX_WAIT_BITSET: usize = 9;
@@ -65,28 +64,8 @@ intercept! {
         Some(0)
     }
 
-    fn gettimeofday(node, time: *mut [i64; 2], zone: usize) -> c_int {
-        let now = node.clock.since_1970();
-        // SAFETY: The caller passes room for seconds and microseconds, or null.
-        *unsafe { time.as_mut() }? = [now.as_secs() as i64, now.subsec_micros().into()];
-        Some(0)
-    }
-
-    fn time(node, room: *mut i64) -> i64 {
-        let now = node.clock.since_1970().as_secs() as i64;
-        // SAFETY: The caller passes room for the result, or null.
-        unsafe { room.as_mut() }.into_iter().for_each(|room| *room = now);
-        Some(now)
-    }
-
     fn getpid(node,) -> c_int { Some(node.process_id) }
     fn getppid(_,) -> c_int { Some(1) }
-
-    fn getentropy(_, room: *mut u8, size: usize) -> c_int {
-        // SAFETY: Both functions have the same contract.
-        unsafe { getrandom(room, size, 0) };
-        Some(0)
-    }
 
     fn getrandom(node, room: *mut u8, size: usize, flags: c_uint) -> isize {
         for offset in 0..size {
@@ -101,14 +80,13 @@ intercept! {
     fn syscall(node, number: c_long, a: usize, b: usize, c: usize, d: usize, e: usize, f: usize)
         -> isize {
         let waits = matches!(b & FUTEX_COMMAND_MASK, FUTEX_WAIT | FUTEX_WAIT_BITSET);
-        // SAFETY: Each system call has the arguments of its function.
         match number {
             // Nothing can end this wait, and a lock tries again after an error. The panic can't
             // leave this function, so it aborts the process.
             SYS_FUTEX if waits && d == 0 => panic!("{} blocks the only thread", caller()),
             SYS_FUTEX if waits => refuse_sleep(node).map(|result| result as isize),
+            // SAFETY: The system call has the arguments of the function.
             SYS_GETRANDOM => Some(unsafe { getrandom(a as _, b, 0) }),
-            SYS_CLOCK_GETTIME => Some(unsafe { clock_gettime(a as _, b as _) } as isize),
             _ => None,
         }
     }
@@ -161,15 +139,9 @@ intercept! {
     }
 
     fn nanosleep(node, duration: usize, rest: usize) -> c_int { refuse_sleep(node) }
-    fn usleep(node, duration: c_uint) -> c_int { refuse_sleep(node) }
-    fn sleep(node, duration: c_uint) -> c_int { refuse_sleep(node) }
 
     // A runtime of tokio asks for events without a timeout, which is no wait.
     fn epoll_wait(node, poller: c_int, events: usize, count: c_int, timeout: c_int) -> c_int {
-        if timeout == 0 { None } else { refuse_sleep(node) }
-    }
-
-    fn poll(node, files: usize, count: usize, timeout: c_int) -> c_int {
         if timeout == 0 { None } else { refuse_sleep(node) }
     }
 

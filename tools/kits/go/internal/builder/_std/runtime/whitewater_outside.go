@@ -17,14 +17,6 @@ func ProcessID() int {
 	return LowestProcessID
 }
 
-// ClockOfWorld returns the nanoseconds since 1970 on the clock of the caller's server, or 0.
-func ClockOfWorld() int64 {
-	if w := wwOf(getg()); w != nil {
-		return w.bubble.now
-	}
-	return 0
-}
-
 var wwInitClock int64 = 946684740e9 // one minute before the year 2000, in which each run begins
 
 // wwTimeOfInit replaces the real clock while packages are initialized. After `var born =

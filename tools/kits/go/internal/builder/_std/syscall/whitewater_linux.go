@@ -40,15 +40,6 @@ func wwRealProcess(number, first uintptr) uintptr {
 	return first
 }
 
-// wwReadsClock stores the time of the caller's server. It returns false outside of any.
-func wwReadsClock(time *Timeval) bool {
-	now := runtime.ClockOfWorld()
-	if now != 0 {
-		*time = NsecToTimeval(now)
-	}
-	return now != 0
-}
-
 //go:nosplit
 func wwDiverts(number uintptr) bool {
 	return runtime.IsObserved() || number == SYS_MUNMAP && !runtime.MayUnmap()

@@ -15,7 +15,7 @@ final class Conversation {
 
   /** Returns when Whitewater closes the pipe. {@code hello} is the library's description. */
   static void run(Frame hello, Settings settings, Incarnation.ServerFactory factory)
-      throws IOException, InterruptedException {
+      throws IOException {
     var pipe = new Pipe();
     Map<Long, Incarnation> servers = new HashMap<>();
     for (Optional<Frame> next = pipe.read(); next.isPresent(); next = pipe.read()) {

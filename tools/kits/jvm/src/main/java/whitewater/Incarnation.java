@@ -1,12 +1,10 @@
 package whitewater;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import whitewater.internal.Frame;
 import whitewater.internal.Hooks;
 import whitewater.internal.Logging;
 import whitewater.internal.Pipe;
-import whitewater.internal.Stack;
 
 /** Runs one start of a server: each of its events, and then the tasks that are due. */
 final class Incarnation {
@@ -56,17 +54,8 @@ final class Incarnation {
   }
 
   /** Creates the server, runs it until it is idle, and returns the frame with its status. */
-  Frame start(ServerFactory factory) throws InterruptedException {
-    Optional<Throwable> thread = Hooks.remainingThread();
-    return run(() -> {
-      if (thread.isPresent()) {
-        throw Guard.unsupported(
-            Stack.caller(thread.get())
-                + " starts a real thread before the servers; end it before Raft.serve(), or do"
-                + " that work on Host.newExecutor() instead");
-      }
-      server = factory.create(host);
-    });
+  Frame start(ServerFactory factory) {
+    return run(() -> server = factory.create(host));
   }
 
   /** Delivers an event, runs the server until it is idle, and returns the frame with its status. */

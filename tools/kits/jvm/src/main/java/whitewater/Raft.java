@@ -166,8 +166,6 @@ public final class Raft {
       Conversation.run(hello(), settings, starter::start);
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
-    } catch (InterruptedException failure) {
-      throw new IllegalStateException(failure);
     }
     System.exit(0);
   }

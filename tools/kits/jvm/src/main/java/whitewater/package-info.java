@@ -56,7 +56,7 @@
  *   <li>An exception in a later stage of a future, such as {@code thenApply}, goes unnoticed.
  *   <li>A {@code ThreadLocal}, a static {@code Random} with a seed, and a static {@code
  *       SplittableRandom} survive from run to run, so runs may not repeat.
- *   <li>CPU times are real, and a {@code Cleaner} runs its actions on a real thread.
+ *   <li>The times of {@code ManagementFactory} are real, and so is the thread of a {@code Cleaner}.
  *   <li>All identity hashes are equal, so a large map is slow if its keys lack a {@code hashCode}.
  *   <li>The heap has 640 MB, unless you pass {@code -Xmx} to {@code java}.
  *   <li>The trace gets log lines from the level {@code info} on. A flag such as {@code

@@ -18,10 +18,9 @@ import java.util.Map;
  * library needs no patch. {@link Hooks} gets the calls.
  */
 public final class Agent implements ClassFileTransformer {
-  private static final String MANAGEMENT = "sun/management/VMManagementImpl";
   private static boolean isInstalled;
 
-  // A member such as "java/lang/Thread.sleep(J)" maps to the hook that replaces it. inJdk has one
+  // A member such as "java/lang/Thread.start0()" maps to the hook that replaces it. inJdk has one
   // such map for each class of the JDK that is rewritten, or for a package, whose name ends in "/".
   private final Map<String, ClassFile.Target> inLibraries = new HashMap<>();
   private final Map<String, Map<String, ClassFile.Target>> inJdk = new HashMap<>();
@@ -37,13 +36,16 @@ public final class Agent implements ClassFileTransformer {
     redirectRandomness();
     redirectThreads();
     everywhere("java/lang/ProcessHandle.pid()", "idOfProcess");
-    inJdk(MANAGEMENT.concat(".getProcessId()"), "processId", MANAGEMENT);
+    String management = "sun/management/VMManagementImpl";
+    inJdk(management.concat(".getProcessId()"), "processId", management);
     everywhere("org/slf4j/LoggerFactory.getILoggerFactory()", "loggerFactory");
     inJdk(ClassFile.END_OF_CONSTRUCTOR, "created", "lang/RuntimeException", "lang/Error");
   }
 
   private void redirectClocks() {
-    everywhere("java/lang/System.nanoTime()", "nanoTime");
+    String nanoTime = "java/lang/System.nanoTime()";
+    everywhere(nanoTime, "nanoTime");
+    inJdk(nanoTime, "clockOfWaits", "util/concurrent/", "util/concurrent/locks/");
     everywhere(
         "java/lang/System.currentTimeMillis()",
         "currentTimeMillis",
@@ -54,9 +56,6 @@ public final class Agent implements ClassFileTransformer {
         "time/Clock$SystemClock",
         "time/Clock$SystemInstantSource");
     inJdk("jdk/internal/misc/VM.getNanoTimeAdjustment(J)", "nanosSince", "time/Clock");
-    inJdk(MANAGEMENT.concat(".getUptime0()"), "uptime", MANAGEMENT);
-    String startTime = "sun/management/VMManagement.getStartupTime()";
-    inJdk(startTime, "startTime", "sun/management/RuntimeImpl");
   }
 
   /**
@@ -75,12 +74,9 @@ public final class Agent implements ClassFileTransformer {
         "java/util/concurrent/ThreadLocalRandom.nextSeed()",
         "nextSeed",
         "util/concurrent/ThreadLocalRandom");
-    String provider = "java/security/SecureRandomSpi.engine";
-    String parameters = "Ljava/security/SecureRandomParameters;";
     String secure = "security/SecureRandom";
-    inJdk(provider.concat("NextBytes([B)"), "nextBytes", secure);
-    inJdk(String.join("", provider, "NextBytes([B", parameters, ")"), "nextBytesWith", secure);
-    inJdk(provider.concat("GenerateSeed(I)"), "generateSeed", secure);
+    inJdk("java/security/SecureRandomSpi.engineNextBytes([B)", "nextBytes", secure);
+    inJdk("java/security/SecureRandomSpi.engineGenerateSeed(I)", "generateSeed", secure);
     // Each JVM draws another order for Set.of and Map.of.
     for (String type : List.of("Set12", "Set12$1", "SetN$SetNIterator", "MapN$MapNIterator")) {
       String user = "util/ImmutableCollections$".concat(type);
@@ -93,12 +89,9 @@ public final class Agent implements ClassFileTransformer {
     inJdk("java/lang/Thread.start0()", "startThread", "lang/Thread");
     inJdk("java/lang/Thread.sleepNanos0(J)", "sleep", "lang/Thread");
     // Every other wait ends up in one of these classes, which first ask for the current thread.
-    inJdk(
-        "java/lang/Thread.currentThread()",
-        "blockingThread",
-        "lang/Object",
-        "util/concurrent/locks/LockSupport",
-        "nio/channels/spi/AbstractSelector");
+    String asks = "java/lang/Thread.currentThread()";
+    inJdk(asks, "blockingThread", "lang/Object", "util/concurrent/locks/LockSupport");
+    inJdk(asks, "blockingThread", "nio/channels/spi/AbstractSelector");
   }
 
   /** Redirects a member in all libraries, and in these classes of the JDK. */

@@ -3,7 +3,6 @@ package whitewater.internal;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,13 +26,13 @@ public final class Hooks {
   /** The process ID outside of servers. Linux has none that high, so no real process shares it. */
   public static final int LOWEST_PROCESS_ID = 5_000_000;
 
-  // The threads that were started outside of any server, each with the stack of that call.
-  private static final Map<Thread, Throwable> THREADS = new ConcurrentHashMap<>();
-  private static final long PATIENCE_MILLIS = 500; // the threads of a closed pool end a bit later
+  /** The threads that were started outside of any server, each with the stack of that call. */
+  public static final Map<Thread, Throwable> THREADS = new ConcurrentHashMap<>();
 
   private static final Thread MAIN = Thread.currentThread();
   private static final Random OUTSIDE_SERVERS = new Random(0);
   private static Simulation running;
+  private static long readingsOfWaits;
 
   /** The replacement for the real machine while a server runs. */
   public interface Simulation {
@@ -97,14 +96,12 @@ public final class Hooks {
     return nanoTime() - second * 1_000_000_000;
   }
 
-  /** Replaces RuntimeMXBean.getStartTime(). */
-  public static long startTime(Object jvm) {
-    return EPOCH_NANOS / 1_000_000;
-  }
-
-  /** Replaces RuntimeMXBean.getUptime(). */
-  public static long uptime(Object jvm) {
-    return currentTimeMillis() - startTime(jvm);
+  /**
+   * Replaces the clock of the JDK's timed waits. In a server, it hardly moves, so even a short wait
+   * goes on to block, and is refused. With the real clock, the machine's load would decide that.
+   */
+  public static long clockOfWaits() {
+    return isSimulating() ? ++readingsOfWaits : System.nanoTime();
   }
 
   /** Replaces the process ID in RuntimeMXBean.getName(). */
@@ -157,11 +154,6 @@ public final class Hooks {
     new SplittableRandom(draw()).nextBytes(bytes);
   }
 
-  /** Replaces the provider behind SecureRandom.nextBytes() with parameters. */
-  public static void nextBytesWith(Object provider, byte[] bytes, Object parameters) {
-    nextBytes(provider, bytes);
-  }
-
   /** Replaces the provider behind SecureRandom.generateSeed(). */
   public static byte[] generateSeed(Object provider, int size) {
     byte[] bytes = new byte[size];
@@ -191,21 +183,6 @@ public final class Hooks {
     if (!isHousekeeping) {
       THREADS.put(thread, new Throwable());
     }
-  }
-
-  /**
-   * Returns the origin of a thread that was started outside of any server, and still runs. A server
-   * could pass it work through any shared object, which no hook would see.
-   */
-  public static Optional<Throwable> remainingThread() throws InterruptedException {
-    for (Thread thread : THREADS.keySet()) {
-      thread.join(PATIENCE_MILLIS);
-      if (thread.isAlive()) {
-        return Optional.of(THREADS.get(thread));
-      }
-      THREADS.remove(thread);
-    }
-    return Optional.empty();
   }
 
   /** Replaces Thread.currentThread() right before a wait, and ends the run if it is a server's. */

@@ -41,11 +41,12 @@ public final class Launcher {
   private Launcher() {}
 
   /**
-   * Returns if this JVM has the agent. Otherwise, runs the same command in a second JVM that has
-   * it, and exits with that one's code.
+   * Returns if this JVM has the agent, and no other thread. Without the agent, runs the same
+   * command in a second JVM that has it, and exits with that one's code.
    */
   public static void requirePreparedJvm() throws IOException {
     if (Agent.isInstalled()) {
+      refuseThreads();
       return;
     }
     String input = Files.readSymbolicLink(Path.of("/proc/self/fd/0")).toString();
@@ -66,6 +67,25 @@ public final class Launcher {
       System.exit(code);
     } catch (InterruptedException failure) {
       throw new IOException(failure);
+    }
+  }
+
+  /**
+   * Exits if a thread that {@code main} has started still runs. A server could pass it work through
+   * any shared object, which no hook would see.
+   */
+  private static void refuseThreads() throws IOException {
+    for (var started : Hooks.THREADS.entrySet()) {
+      try {
+        started.getKey().join(500); // the threads of a closed pool end a bit later
+      } catch (InterruptedException failure) {
+        throw new IOException(failure);
+      }
+      if (started.getKey().isAlive()) {
+        String place = Stack.caller(started.getValue());
+        System.err.println(place + " starts a real thread; end it before Raft.serve()");
+        System.exit(2);
+      }
     }
   }
 
