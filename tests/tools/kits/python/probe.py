@@ -113,9 +113,8 @@ async def wait_for_futures(server):
     futures += [asyncio.gather(asyncio.sleep(0)) for _ in range(5)]
     for future in futures[:10]:
         future.set_result(None)
-    done, _ = await asyncio.wait(futures)
-    print([futures.index(future) for future in done],
-          all(isinstance(future, asyncio.Future) for future in futures))
+    await asyncio.wait(futures)
+    print(max(map(hash, futures)), all(isinstance(future, asyncio.Future) for future in futures))
 
 
 async def start_eagerly(server):
