@@ -2,6 +2,7 @@
 import asyncio
 import math
 import random
+import sys
 from collections.abc import Callable
 from contextvars import copy_context
 
@@ -104,6 +105,8 @@ class Node:
     def run(self, callback: Callable[[], None]) -> None:
         """Runs the callback, the timers that are due, and all that follows from them."""
         asyncio._set_running_loop(self.loop)
+        # An async generator keeps the hook of its first iteration, so its own loop closes it.
+        sys.set_asyncgen_hooks(finalizer=getattr(self.loop, "_asyncgen_finalizer_hook"))
         self.loop.call_soon(callback, context=self.context)
         if self.loop.timers:
             self.loop.release_timers()

@@ -31,7 +31,6 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
         restart([main["__spec__"].name if main["__spec__"] else sys.argv[0], *sys.argv[1:]])
     hello = encode_hello(checked.instance("the second argument of serve()", raft, Raft))
     check_methods(adapter, raft)
-    _guards.install_for_runs()
     gc.disable()  # a finalizer of one server must not run while another one does
     gc.freeze()
     while True:

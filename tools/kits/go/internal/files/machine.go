@@ -36,6 +36,13 @@ func (c Call) AnswerForMachine(m Machine) (result uintptr, err syscall.Errno, ok
 	return result, err, err != unknownCall
 }
 
+// IsForClock returns true for a call for the time, a sleep, or random bytes. AnswerForMachine needs
+// no Machine for those.
+func (c Call) IsForClock() bool {
+	return c.Number == syscall.SYS_CLOCK_GETTIME || c.Number == syscall.SYS_NANOSLEEP ||
+		c.Number == sysGetrandom
+}
+
 // answerForDevice handles the three standard descriptors, and /dev/urandom.
 func (c *Call) answerForDevice(m Machine) (uintptr, errno) {
 	if c.word(0) > 2 && c.word(0) != randomDevice {
@@ -84,6 +91,8 @@ func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 		*(*syscall.Rusage)(c.Pointer(1)) = syscall.Rusage{}
 	case syscall.SYS_CLOCK_GETTIME:
 		*(*syscall.Timespec)(c.Pointer(1)) = syscall.NsecToTimespec(time.Now().UnixNano())
+	case syscall.SYS_NANOSLEEP:
+		time.Sleep(time.Duration((*syscall.Timespec)(c.Pointer(0)).Nano()))
 	case syscall.SYS_KILL:
 		if c.Integer(0) != syscall.Getpid() {
 			return 0, syscall.ESRCH

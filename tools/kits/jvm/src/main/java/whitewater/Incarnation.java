@@ -50,7 +50,7 @@ final class Incarnation {
     guard = new Guard(pipe, settings.handles);
     disk = boot.disk();
     host = new Host(boot, guard);
-    sandbox = new Sandbox(host, guard, settings);
+    sandbox = new Sandbox(host, guard, settings, boot.seed());
   }
 
   /** Creates the server, runs it until it is idle, and returns the frame with its status. */
