@@ -260,14 +260,11 @@ bool RunLoop::begin_liveness_phase(const Setup& setup) {
     return phase_.has_value();
 }
 
-// Our own Raft gets the checks of the open write and of each member only with `each-voter`,
-// because they would change the fingerprint of every run that users have recorded.
 void RunLoop::check_liveness() {
     const Setup& setup = scenario_.setup;
     if (!begin_liveness_phase(setup)) return;
-    const bool is_thorough = !is_ours() || setup.liveness == LivenessScope::each_voter;
     std::unique_ptr<ServiceCheck> without_writes = check_open_write(cluster_, phase_->deadline());
-    if (is_thorough && !await(*without_writes)) return;
+    if (!await(*without_writes)) return;
     if (setup.liveness == LivenessScope::idle && !without_writes->failure) {
         without_writes = check_idle_recovery(*phase_, cluster_);
         if (!await(*without_writes)) return;
@@ -278,7 +275,7 @@ void RunLoop::check_liveness() {
     if (without_writes->failure) return judge_.admit(*without_writes->failure, result_);
     if (judge_.traits.has_own_state && !passes(*read_back_keys(setup, cluster_, judge_.patience())))
         return;
-    if (is_thorough && !passes(*check_each_member(setup, cluster_))) return;
+    if (!passes(*check_each_member(setup, cluster_))) return;
     if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
 }
 
