@@ -301,6 +301,34 @@ wait 2s
 )");
 }
 
+// In one call, n4 truncates the entry of its members, and then installs a snapshot that has the
+// same members from a later entry. With `reports`, a status between the two names a compacted
+// entry.
+TEST(Mixtures, MayReplaceAConfigurationAndThenTheWholeLogInOneCall) {
+    Dialect dialect{blocking_saves,  retires_at_once, paired_terms,
+                    truncates_apart, state_at_once,   two_events};
+    const std::string text = R"(nodes 3
+learners 1
+seed 2
+raft election 39ms..78ms pre-vote off keep 0
+liveness off
+wait 1s
+crash n3 for 1s
+await leader within 78ms
+snapshot leader
+wait 1s
+members n1 learners n2 n3 n4
+hold append_entries from leader to n1 n3
+hold any from n1 to n4 for 100ms
+wait 1s
+)";
+    speak(dialect);
+    exemptions_of(text);
+    dialect.add(reports);
+    speak(dialect);
+    exemptions_of(text);
+}
+
 TEST(OnlyVotersStand, SoAStepThatAwaitsAnotherLeaderIsNotApplicable) {
     speak({only_voters_stand});
     const std::string stuck =

@@ -76,10 +76,14 @@ void Reporter::saves(std::size_t position, const RecordedCall::Saving& saving) {
     // n2's new members now, even if their entry comes with a later save of the call.
     const Index in_use = observer_.configured().index;
     if (!truncates(call_, saving.changes, in_use)) return;
-    const std::optional<EntryId> source = source_of_members(status);
-    if (!source) return;
-    show_log_up_to(status, std::max(source->index, in_use));
-    show_members(status);
+    // The next status may not tell that entry, for example because a later save of the call
+    // replaces the log by a snapshot. Then the checkers get that save now, and the members with
+    // which the call ends. Otherwise, they would compare the new log with the members from before
+    // the call (Mixtures.MayReplaceAConfigurationAndThenTheWholeLogInOneCall).
+    const ww_status& telling =
+        source_of_members(status) ? status : call_.statuses[call_.status_count - 1].fields;
+    show_log_up_to(status, std::max(source_of_members(telling).value_or(EntryId{}).index, in_use));
+    show_members(telling);
 }
 
 // Reports what the message reveals: that the server leads, and its commit index. If the adapter
