@@ -15,6 +15,7 @@
 // Each scenario becomes four tests, named Scenarios.split_brain_seeds_1_to_25 and so on. So the
 // shards of GoogleTest also share the seeds. If WHITEWATER_SEEDS asks for more than 100, each test
 // takes its part of every hundred. The test Project.kept_failures runs those of whitewater.toml.
+// If two scenarios would get the same name, the later one gets a number, as in split_brain_2.
 #pragma once
 
 #include <whitewater/detail/googletest.hpp>

@@ -8,6 +8,7 @@
 #include <charconv>
 #include <cstdlib>
 #include <filesystem>
+#include <set>
 #include <utility>
 #include <whitewater/detail/scenario_tests.hpp>
 
@@ -115,6 +116,23 @@ Objection test_kept_failures(test::Caller caller) {
     return {Objection::Kind::failure, failures, caller.file, caller.line};
 }
 
+// Returns the first part of the names of a scenario's tests, which no earlier call has returned. A
+// failure's folder has the name of its test, so after a-b.scenario, a_b.scenario gets "a_b_2".
+std::string claim_name_of_tests(const std::string& source, test::Caller caller) {
+    const bool is_text = is_scenario_text(source);
+    std::string stem = std::filesystem::path(is_text ? caller.file : source).stem();
+    if (is_text) stem += fmt::format("_{}", caller.line);
+    // A filter of GoogleTest would read "leader-crash" as "leader, but not crash".
+    std::replace_if(
+        stem.begin(), stem.end(), [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0; },
+        '_');
+    static std::set<std::string> taken;
+    std::string name = stem;
+    for (int number = 2; !taken.insert(name).second; ++number)
+        name = fmt::format("{}_{}", stem, number);
+    return name;
+}
+
 }  // namespace
 
 Objection test_scenario(const scenarios::Scenario& scenario,
@@ -131,13 +149,7 @@ Objection test_scenario(const scenarios::Scenario& scenario,
 }
 
 std::vector<ScenarioTest> tests_of(const std::string& source, test::Caller caller) {
-    const bool is_text = is_scenario_text(source);
-    std::string stem = std::filesystem::path(is_text ? caller.file : source).stem();
-    if (is_text) stem += fmt::format("_{}", caller.line);
-    // A filter of GoogleTest would read "leader-crash" as "leader, but not crash".
-    std::replace_if(
-        stem.begin(), stem.end(), [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0; },
-        '_');
+    const std::string stem = claim_name_of_tests(source, caller);
     std::vector<ScenarioTest> tests;
     if (static bool is_first = true; std::exchange(is_first, false))
         tests.push_back({"Project", "kept_failures", [=] { return test_kept_failures(caller); }});

@@ -48,6 +48,12 @@ TEST(ScenarioParts, KeepTheirNamesWhateverTheSeedsAndTheFile) {
     EXPECT_EQ(tests_of("no/such-file.v2.scenario", {}).at(1).name, "such_file_v2_seeds_26_to_50");
 }
 
+TEST(ScenarioParts, GetANumberIfTheirNameIsTaken) {
+    EXPECT_EQ(tests_of("a-b.scenario", {}).back().name, "a_b_seeds_76_to_100");
+    EXPECT_EQ(tests_of("a_b_2.scenario", {}).back().name, "a_b_2_seeds_76_to_100");
+    EXPECT_EQ(tests_of("a_b.scenario", {}).back().name, "a_b_3_seeds_76_to_100");
+}
+
 TEST(ScenarioParts, TakeTheirShareOfEveryHundredSeeds) {
     ::setenv("WHITEWATER_SEEDS", "130", 1);
     ::setenv("WHITEWATER_VERBOSE", "1", 1);
