@@ -50,7 +50,7 @@ Objection lack_of_evidence(const scenarios::Tally& runs, Author author, const Sh
                        printable(vacuous->second.example.reason));
     std::vector<scenarios::Finding> lacks =
         judge_vacuity(runs, testing::run_options().known).findings;
-    if (const auto few = judge_share_of_passes(runs); few && is_search) lacks.push_back(*few);
+    if (const auto few = judge_share_of_passes(runs)) lacks.push_back(*few);
     if (!lacks.empty())
         return failure(fmt::format("vacuous: {}: {}\n", lacks[0].id, lacks[0].sentence));
     for (const auto& [description, goal] : shared.goals)

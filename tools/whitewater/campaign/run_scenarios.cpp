@@ -41,6 +41,13 @@ bool has_no_news(const ListedFailure& failure) {
            failure.resembles.empty();
 }
 
+// Returns the plan with all options, which the summary's command for a vacuous scenario needs.
+Plan plan_with_options(const RunCommandOptions& options) {
+    Plan plan = plan_of(options, options.scenarios);
+    plan.options = options;
+    return plan;
+}
+
 class Runner final : RunSource {
   public:
     explicit Runner(const RunCommandOptions& options) : options_(options) {}
@@ -206,6 +213,7 @@ class Runner final : RunSource {
         const RunResult& result = answer.result;
         RunRecord record = record_of({result.seed, current_}, answer);
         if (expects_violation()) excuse_expected(scenario(), record.result);
+        if (seeds().first != seeds().last) excuse_vacuous(record.result);
         // Ask before pipeline_.count(), which adds the ID to the tally.
         const bool has_new_id =
             record.has_failed() && !tally().failures.contains(result.findings[0].id);
@@ -381,7 +389,7 @@ class Runner final : RunSource {
     }
 
     const RunCommandOptions& options_;
-    const Plan plan_ = plan_of(options_, options_.scenarios);
+    const Plan plan_ = plan_with_options(options_);
     Pipeline pipeline_{plan_, *this, {.saving = {.has_causes = false}, .simulation = options_}};
     FailureStore& store_ = pipeline_.store();
     Summary& summary_ = pipeline_.summary();

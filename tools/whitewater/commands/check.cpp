@@ -160,8 +160,8 @@ int check_command(const std::vector<std::string>& words) {
     const Help help{
         "usage: whitewater check [OPTION]... FILE...",
         "Checks recorded traces, histories, and server logs without rerunning anything. Traces "
-        "from 'whitewater run --trace' are checked for safety and linearizability, client "
-        "histories from any store for linearizability, and server logs from any Raft for safety. "
+        "from 'whitewater run --trace' get the verdict of their run. Client histories from any "
+        "store are checked for linearizability, and server logs from any Raft for safety. "
         "FILE may be a plain or gzipped file, a folder, or - for standard input. If any file is "
         "unreadable, nothing is checked. The exit code is that of the worst verdict.\n"
         "tools/docs/histories.md describes the formats and the models.\n"};

@@ -31,7 +31,7 @@ void Summary::add(const RunRecord& record) {
     for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
     for (const std::string& fault : record.faults) ++faults_[fault];
     for (const std::string& feature : result.figures.worked) ++features_[feature];
-    if (record.is_of_search) searched_.insert(record.run.scenario);
+    is_search_ |= record.is_of_search;
     if (record.has_feature_sample) ++sampled_runs_;
     add_costs(record);
 }
@@ -178,7 +178,7 @@ std::vector<ListedFailure> Summary::problems() const {
     judge_scenarios(problems);
     if (missing_runs_) problems.push_back({.finding = *missing_runs_});
     if (worst_failure_) return problems;
-    for (const std::size_t scenario : searched_)
+    for (std::size_t scenario = 0; scenario < plan_.scenarios.size(); ++scenario)
         if (const auto finding = judge_share_of_passes(tallies_[scenario]);
             finding && problems.empty())
             problems.push_back(problem_of(scenario, *finding));

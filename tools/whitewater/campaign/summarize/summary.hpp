@@ -89,7 +89,7 @@ class Summary {
     };
     using IsExceeded = bool (BudgetTotals::*)(const scenarios::Budget&) const;
 
-    bool is_search() const { return !searched_.empty(); }
+    bool is_search() const { return is_search_; }
     void add_costs(const RunRecord& record);
     bool is_judged(std::size_t row) const;
     scenarios::Finding finding_of_budget(std::size_t row) const;
@@ -138,8 +138,8 @@ class Summary {
     std::optional<scenarios::Finding> missing_runs_;
     std::size_t finished_scenarios_ = tallies_.size();  // the scenarios that ran to their end
     std::vector<BudgetTotals> budgets_{scenarios::all_budgets().size()};
-    std::set<std::size_t> searched_;  // the scenarios whose runs report faults and costs
-    bool has_ended_early_ = false;    // --fail-fast stopped a shard for too much wasted work
+    bool is_search_ = false;        // some runs report faults and costs
+    bool has_ended_early_ = false;  // --fail-fast stopped a shard for too much wasted work
     std::map<std::string, std::uint64_t> faults_;    // the runs in which each kind took effect
     std::map<std::string, std::uint64_t> features_;  // the runs in which each one worked
     std::uint64_t sampled_runs_ = 0;                 // the runs that noted which features worked

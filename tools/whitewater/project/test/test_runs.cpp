@@ -177,7 +177,7 @@ void TestRuns::retry_kept() {
         const RunId run{judged.result.seed, position};
         kept_reruns_.insert_or_assign(run, std::pair(judged.scenario, example));
         pipeline_.variants().end_workers();  // they don't know this run
-        take(run, {.result = judged.result, .failures = judged.failures});
+        take(record_of(run, {.result = judged.result, .failures = judged.failures}), judged.result);
     }
 }
 
@@ -203,8 +203,8 @@ scenarios::RetryResult TestRuns::retry(std::size_t index, const KeptExample& exa
     return try_again(example, {executor, run_options(options).guest, announce_more});
 }
 
-// Runs the project's scenario files. As with `run`, a vacuous run fails, and so does a `must
-// violate` line that no seed fulfills.
+// Runs the project's scenario files. As with `run`, a scenario's only run fails if it is vacuous,
+// and so does a `must violate` line that no seed fulfills.
 void TestRuns::run_scenarios() {
     const std::vector<Scenario>& files = test_.scenarios;
     std::vector<programs::SeedRange> work;
@@ -223,12 +223,15 @@ void TestRuns::run_scenarios() {
         // Keep the failed steps of different scenarios apart, although they may have the same ID.
         for (FailedRun& failed : answer.failures)
             failed.pattern = within(scenario, failed.finding, failed.pattern);
-        take(run, answer);
+        RunRecord record = record_of(run, answer);
+        const programs::SeedRange& seeds = work[run.scenario - first_file_];
+        if (seeds.first != seeds.last) excuse_vacuous(record.result);
+        take(std::move(record), answer.result);
         if (pipeline_.has_failed_fast()) return AfterRun::nothing;
         // One run with the expected violation is enough, so skip the scenario's other seeds.
         if (summary.tally(run.scenario).exemptions.contains(scenarios::expected_violation))
             return AfterRun::scenario;
-        if (scenario.setup.must && run.seed == work[run.scenario - first_file_].last)
+        if (scenario.setup.must && run.seed == seeds.last)
             summary.add_unmet_must_violate(
                 run.scenario, *scenario.setup.must,
                 command_to_run(test_.options, scenario.source.file, own_seeds(scenario)));
@@ -283,9 +286,9 @@ void TestRuns::finish_comparison() {
     std::filesystem::remove(suspects_folder_, ignored);  // only if no suspect is left in it
 }
 
-void TestRuns::take(const RunId& run, const ScenarioAnswer& answer) {
-    pipeline_.count(record_of(run, answer));
-    pipeline_.save_and_announce(&answer.result);
+void TestRuns::take(RunRecord record, const scenarios::RunResult& result) {
+    pipeline_.count(std::move(record));
+    pipeline_.save_and_announce(&result);
 }
 
 Scenario TestRuns::scenario_of(const RunId& run) const {

@@ -40,7 +40,7 @@ class TestRuns final : RunSource {
     void run_scenarios();
     std::shared_ptr<Guest> open_release();
     void finish_comparison();
-    void take(const RunId& run, const ScenarioAnswer& answer);
+    void take(RunRecord record, const scenarios::RunResult& result);
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
 
