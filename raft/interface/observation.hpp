@@ -71,8 +71,14 @@ enum class Evidence : std::uint8_t {
     members,         // configured, at all
     // snapshot_taken, with a configuration. Needs no `unreported`: the checkers see the gap
     members_of_snapshots,
+    // The fields of a guest's messages. They say why votes_sent or acks_sent is missing, or which
+    // messages a check that still runs can't see.
+    message_kinds,
+    message_terms,
+    reply_answers,
+    ack_indexes,  // needs no `unreported` either
 };
-inline constexpr std::size_t evidence_count = 15;
+inline constexpr std::size_t evidence_count = 19;
 
 enum class DropReason : std::uint8_t {
     malformed,

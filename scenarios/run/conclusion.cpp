@@ -12,6 +12,7 @@
 #include "scenarios/run/steps/vacuity_check.hpp"
 #include "scenarios/verdict/exemption.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "scenarios/verdict/void_checks.hpp"
 
 namespace whitewater::scenarios {
@@ -76,10 +77,6 @@ void RunLoop::conclude() {
     add_history();
     for (const Finding& finding : steps_.missed_qualities())
         add_with(raft::FindingFact::quality, finding);
-    if (result_.findings.empty() && !safety.findings().has({raft::Evidence::members}))
-        add_with(raft::FindingFact::members_unknown,
-                 make_finding(Verdict::expectation, "members.unknown",
-                              "no votes or copies were counted after the first change"));
     check_vacuity();
     if (auto finding = unobserved_violation(cluster_.operations(), result_.findings))
         add(std::move(*finding));
@@ -91,6 +88,7 @@ void RunLoop::conclude() {
     result_.figures.asked = features_.asked();
     result_.figures.worked = features_.worked();
     result_.figures.worked.merge(matched_checked_fields(options_.guest, cluster_));
+    result_.figures.omitted = omitted_fields(safety.findings());
     result_.seed = options_.seed;
     result_.raft = options_.raft;
     result_.fingerprint = cluster_.world().recorder().fingerprint();

@@ -102,8 +102,8 @@ constexpr ExcuseRow excuse_table[] = {
 
     {.ids = "not_checked.*",
      .ground = consent,
-     .when = "the adapter doesn't report the data that a check needs, or the scenario has "
-             "`liveness off`",
+     .when = "a check needs an optional field, or data that the Raft's design hides, or the "
+             "scenario has `liveness off`",
      .then =
          "the check is skipped. In JSON, `remedy` lists the fields that the adapter should fill in",
      .remedy = "Fill in the adapter fields that --verbose lists, if any.",
@@ -171,8 +171,8 @@ constexpr ExcuseRow excuse_table[] = {
 
     {.ids = "vacuous.run",
      .ground = evidence,
-     .when = "a single run in a search is vacuous",
-     .then = "the run doesn't fail the search, but at least a tenth of the runs must pass",
+     .when = "one of a scenario's several runs is vacuous",
+     .then = "the run doesn't fail the command, but at least a tenth of the runs must pass",
      .test_of_broken_raft = "Explore.FailsIfNoRunOfAScenarioTestsAnything",
      .test_of_correct_raft = "Verdicts.AVacuousRunOfASearchIsNamed"},
 

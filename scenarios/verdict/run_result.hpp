@@ -34,6 +34,7 @@ struct RunFigures {
     // Only for another Raft: the optional features that the run asked for, and those that worked.
     std::set<std::string> asked{};
     std::set<std::string> worked{};
+    std::set<std::string> omitted{};  // the IDs of the required fields that its adapter left out
     // How much it says that a feature didn't work: 5 without faults, 1 with random ones, and 0 with
     // faults that the scenario has chosen, perhaps to spoil a request.
     std::uint64_t fairness = 0;

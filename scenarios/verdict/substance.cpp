@@ -21,15 +21,30 @@ const Tally::FeatureRequests* unmet_demand(const Tally& tally, const WatchedFeat
                                                                              : &found->second;
 }
 
-// Returns true if the adapter shows its log, but has never reported a commit.
-bool hides_commits(const Tally& tally) {
-    return tally.committed == 0 && tally.exemptions.contains("not_checked.monotonic_commit") &&
-           !tally.exemptions.contains("not_checked.log_matching");
-}
+// A field of whitewater.h without which a safety check is skipped, or can't see some messages.
+struct RequiredField {
+    raft::Evidence evidence;
+    std::string_view id;
+    std::string_view what;
+};
+
+constexpr RequiredField required_fields[] = {
+    {raft::Evidence::roles, "missing_field.role", "a server's role (ww_status.role)"},
+    {raft::Evidence::commits, "unused_feature.commit_index",
+     "the commit index of a server that applied entries (ww_status.commit_index)"},
+    {raft::Evidence::members, "missing_field.members",
+     "the members after a change (ww_status.members)"},
+    {raft::Evidence::message_kinds, "missing_field.kind", "a message's kind (ww_message.kind)"},
+    {raft::Evidence::message_terms, "missing_field.term", "a message's term (ww_message.term)"},
+    {raft::Evidence::reply_answers, "missing_field.accepted",
+     "whether a reply grants the vote or accepts the entries (ww_message.accepted)"},
+    {raft::Evidence::ack_indexes, "missing_field.index",
+     "the last index that a reply acknowledges (ww_message.index)"},
+};
 
 // Returns why a search without failures has still proved nothing: an excuse is unknown, no run
-// passed, no operation was answered, or a declared feature never worked although enough runs asked
-// for it.
+// passed, no operation was answered, the adapter left out a required field, or a declared feature
+// never worked although enough runs asked for it.
 std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
     if (tally.failed > 0) return {};
     // For example, `merge` may get a shard in which an earlier version has excused a storm.
@@ -47,11 +62,12 @@ std::vector<Finding> reasons_for_vacuity(const Tally& tally) {
         return {make_finding(Verdict::vacuous, "campaign.nothing_answered",
                              fmt::format("none of {} operations got an answer", tally.operations))};
     std::vector<Finding> findings;
-    if (hides_commits(tally))
-        findings.push_back(make_finding(
-            Verdict::vacuous, "unused_feature.commit_index",
-            "entries were applied, but each status had the commit index 0, so nothing checked that "
-            "committed entries survive"));
+    // One run is enough. The others may have passed only because they never needed the field.
+    for (const RequiredField& field : required_fields)
+        if (const std::string id(field.id); tally.omitted.contains(id))
+            findings.push_back(make_finding(
+                Verdict::vacuous, id,
+                fmt::format("the adapter didn't report {}, which safety checks need", field.what)));
     // `fairness` sums up the chances that the runs gave the feature. With too few, coverage_line()
     // only mentions it.
     for (const WatchedFeature& feature : watched_features)
@@ -69,6 +85,17 @@ std::string listed(std::string_view title, const std::vector<std::string_view>& 
 }
 
 }  // namespace
+
+// A whole server, whose log is hidden by design, has to report only its members.
+std::set<std::string> omitted_fields(const raft::Findings& checked) {
+    std::set<std::string> ids;
+    for (const RequiredField& field : required_fields) {
+        const bool is_required =
+            checked.has({raft::Evidence::log}) || field.evidence == raft::Evidence::members;
+        if (is_required && !checked.has({field.evidence})) ids.emplace(field.id);
+    }
+    return ids;
+}
 
 // A change makes each leader crash at its first snapshot, with the ID of a known bug. One run in
 // fifty takes no snapshot, and passes. That proves as little as a search in which none does.

@@ -39,13 +39,16 @@ inline constexpr std::array watched_features = {
 // add up to this weight. A run weighs 5 without faults, 1 with random ones, and 0 with chosen ones.
 inline constexpr std::uint64_t min_evidence_weight = 10;
 
+// Returns the IDs of the fields that the checkers of a run needed, and its adapter left out.
+std::set<std::string> omitted_fields(const raft::Findings& checked);
+
 // Returns a result with a vacuous finding for each reason why the runs prove too little: a known
-// finding ended all of them, nothing was answered, or a feature never worked. If a run has failed,
-// that is the greater problem, and there is none.
+// finding ended all of them, nothing was answered, a field is missing, or a feature never worked.
+// If a run has failed, that is the greater problem, and there is none.
 RunResult judge_vacuity(const Tally& tally, const std::set<std::string>& known);
 
-// Returns a finding if fewer than a tenth of one scenario's runs in a search have passed, although
-// none has failed.
+// Returns a finding if fewer than a tenth of one scenario's runs have passed, although none has
+// failed.
 std::optional<Finding> judge_share_of_passes(const Tally& search);
 
 // Returns a line such as "checked 27 of 29", with the other checks and with the features that never

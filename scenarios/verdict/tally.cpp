@@ -41,6 +41,7 @@ void add_figures(const RunResult& result, Tally& tally) {
     if (figures.checked)
         tally.checked = tally.checked.value_or(raft::CheckSet{}) | *figures.checked;
     tally.worked.insert(figures.worked.begin(), figures.worked.end());
+    tally.omitted.insert(figures.omitted.begin(), figures.omitted.end());
     if (result.verdict != Verdict::passed) return;
     for (const std::string& feature : figures.asked) {
         ++tally.asked[feature].runs;

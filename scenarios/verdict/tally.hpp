@@ -58,6 +58,7 @@ struct Tally {
     std::optional<raft::CheckSet> checked;
     std::map<std::string, FeatureRequests> asked;
     std::set<std::string> worked;
+    std::set<std::string> omitted;
 
     // Counts a run. Returns true if it failed, and has the lowest seed so far among those with its
     // ID.
@@ -77,7 +78,7 @@ inline constexpr const char* not_applicable = "not_applicable.scenario";
 // Lets a run pass that shows what the scenario's `must violate` expects or allows, and notes that
 // in the result. Changes nothing if there is no such line.
 void excuse_expected(const Scenario& scenario, RunResult& result);
-// Lets a run that tested nothing pass with a note, because other runs of a search may test more.
+// Lets a run that tested nothing pass with a note, because the scenario's other runs may test more.
 void excuse_vacuous(RunResult& result);
 
 }  // namespace whitewater::scenarios

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/guest/bookkeeping/status_filter.hpp"
+
 namespace whitewater::raft::guest {
 
 namespace {
@@ -116,10 +118,38 @@ void Observer::step_down() {
     observe(ObservationKind::role_changed);
 }
 
-void Observer::got_event(NodeId from, Envelope::Claim claim) {
+void Observer::got_event(NodeId from, MessageKind kind, Envelope::Claim claim) {
     is_event_unknown_ = claim == Envelope::Claim::unknown;
     if (is_event_unknown_) unknown_from_.insert(from);
+    if (is_event_unknown_) last_unknown_ = kind;
     if (claim == Envelope::Claim::acknowledgement) acknowledged_by_.insert(from);
+    has_vote_request_ |= kind == MessageKind::request_vote;
+    has_leader_request_ |= is_from_a_leader(kind);
+}
+
+void Observer::sends(const Outgoing& message, Envelope::Claim claim) {
+    using enum MessageKind;
+    const bool is_request = message.kind == request_vote || message.kind == append_entries;
+    if (is_request && message.term == Term{}) missing(Evidence::message_terms);
+    const bool is_vote = message.kind == request_vote_reply;
+    if (!is_vote && message.kind != append_entries_reply) return;
+    if (claim == Envelope::Claim::unknown) {
+        missing(is_vote ? Evidence::votes_sent : Evidence::acks_sent);
+        missing(message.term == Term{} ? Evidence::message_terms : Evidence::reply_answers);
+    }
+    // n2 grants a vote, but has got only messages without a kind. So one of those was the request,
+    // and nothing has checked that its term was durable. A fetch answers no request.
+    const bool is_answer = message.promise.kind != Promise::Kind::none && !message.promise.is_fetch;
+    if (is_answer && last_unknown_ == other && !(is_vote ? has_vote_request_ : has_leader_request_))
+        missing(Evidence::message_kinds);
+}
+
+// The server has acted on a vote or an acknowledgement that only a message with an incomplete
+// description can have brought. For the usual replies, their sender has reported what they lack.
+void Observer::relies_on_unknown_message(Evidence promise) {
+    missing(promise);
+    if (last_unknown_ == MessageKind::other) missing(Evidence::message_kinds);
+    if (last_unknown_ == MessageKind::install_snapshot_reply) missing(Evidence::reply_answers);
 }
 
 void Observer::got_vote(NodeId voter, Term term) {
@@ -139,14 +169,15 @@ void Observer::count_remaining_votes() {
     if (!lists_votes || !configuration_.is_met_by(votes_ | arrived)) count_vote(self_);
     for (const NodeId voter : arrived) count_vote(voter);
     if (!unknown_from_.is_empty() && !configuration_.is_met_by(votes_))
-        missing(Evidence::votes_sent);
+        relies_on_unknown_message(Evidence::votes_sent);
 }
 
 void Observer::count_vote(NodeId voter) {
     if (votes_.contains(voter)) return;
     votes_.insert(voter);
     const bool has_arrived = arrived_votes_of_ == term_ && arrived_votes_.contains(voter);
-    if (!has_arrived && unknown_from_.contains(voter)) missing(Evidence::votes_sent);
+    if (!has_arrived && unknown_from_.contains(voter))
+        relies_on_unknown_message(Evidence::votes_sent);
     observe(ObservationKind::vote_received).peer = voter;
 }
 
@@ -168,7 +199,8 @@ void Observer::commit_part(Index index, Index whole, const Log& log, Index boots
     const Index commit = std::max(index, loaded_);
     if (commit == commit_ || (commit <= bootstrapped && commit_ <= bootstrapped)) return;
     const bool is_unknown = acknowledged_by_.is_empty() && !unknown_from_.is_empty();
-    if (role_ == Role::leader && (is_unknown || is_event_unknown_)) missing(Evidence::acks_sent);
+    if (role_ == Role::leader && (is_unknown || is_event_unknown_))
+        relies_on_unknown_message(Evidence::acks_sent);
     commit_ = commit;
     const bool is_in_log = commit >= log.base().index && commit <= log.last().index;
     Observation& advanced = observe(ObservationKind::commit_advanced);
@@ -192,7 +224,7 @@ void Observer::matches(const ww_status& status) {
         if (peer == self_ || !is_node(peer) || match == match_[peer.value]) continue;
         const bool is_unknown = (unknown_from_ - acknowledged_by_).contains(peer);
         if (match > match_[peer.value] && (is_unknown || is_event_unknown_))
-            missing(Evidence::acks_sent);
+            relies_on_unknown_message(Evidence::acks_sent);
         match_[peer.value] = match;
         Observation& advanced = observe(ObservationKind::match_advanced);
         advanced.peer = peer;

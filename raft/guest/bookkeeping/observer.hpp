@@ -3,6 +3,7 @@
 
 #include <array>
 #include <bitset>
+#include <optional>
 #include <span>
 #include <vector>
 
@@ -30,7 +31,9 @@ class Observer {
     void got_vote(NodeId voter, Term term);
 
     // Remembers what the event that the server gets now may promise.
-    void got_event(NodeId from, Envelope::Claim claim);
+    void got_event(NodeId from, MessageKind kind, Envelope::Claim claim);
+    // Reports the evidence that the description of a message lacks.
+    void sends(const Outgoing& message, Envelope::Claim claim);
 
     // Reports a new term or role.
     void term(Term term);
@@ -76,6 +79,7 @@ class Observer {
     void votes(const ww_status& status);
     void count_remaining_votes();
     void count_vote(NodeId voter);
+    void relies_on_unknown_message(Evidence promise);
     std::span<const ww_member> members(const ww_status& status) const;
 
     NodeId self_;
@@ -97,6 +101,11 @@ class Observer {
     NodeSet unknown_from_;
     NodeSet acknowledged_by_;
     bool is_event_unknown_ = false;
+    std::optional<MessageKind> last_unknown_;  // the last such message since the server started
+    // Since it started, the server has got a described message that a vote or an acknowledgement
+    // can answer.
+    bool has_vote_request_ = false;
+    bool has_leader_request_ = false;
     std::bitset<evidence_count> missing_;
     std::vector<Observation> seen_;
 };

@@ -161,10 +161,7 @@ void ActionRecorder::send(const ww_message& message) {
     filter_.sends(outgoing);
     outgoing.is_retransmission = message.is_retransmission != 0;
     outgoing.stream = *stream;
-    if (envelope.claim == Envelope::Claim::unknown) {
-        if (message.kind == WW_REQUEST_VOTE_REPLY) context_.observer.missing(Evidence::votes_sent);
-        if (message.kind == WW_APPEND_ENTRIES_REPLY) context_.observer.missing(Evidence::acks_sent);
-    }
+    if (!context_.hides_log()) context_.observer.sends(outgoing, envelope.claim);
     outgoing.content = content_of(message);
 }
 

@@ -272,7 +272,8 @@ void Guest::call_step(const Event& event) {
     const ServerCall call(context_->settings.self, word_for(event),
                           is_message ? event.peer : nobody);
     begin_call();
-    if (!context_->hides_log()) context_->observer.got_event(event.peer, event.claim);
+    if (!context_->hides_log())
+        context_->observer.got_event(event.peer, event.message, event.claim);
     if (event.vote != Term{}) context_->observer.got_vote(event.peer, event.vote);
     if (context_->watcher) context_->watcher->note_event(out);
     try {

@@ -399,6 +399,7 @@ class Checkers {
     Time now_;
     std::uint64_t event_ = 0;
     bool is_forced_ = false;
+    bool has_acked_entry_ = false;  // some server has sent an acknowledgement with an index
     std::optional<OldCluster> old_cluster_;  // until the survivor has shown its log
 };
 

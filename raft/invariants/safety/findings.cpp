@@ -35,6 +35,8 @@ constexpr Successor successors[] = {
     {"impossible_log.before_snapshot", odd_log, "leader_append_only.removed_own_entries"},
     // The liveness phase used to have one ID for both.
     {"recovery.no_leader", "recovery: had not elected a leader", "recovery.no_leader_in_change"},
+    // Unknown members used to make a single run not applicable.
+    {"members.unknown", "", "missing_field.members"},
     // These rules notice a bug before the checks that used to.
     {"linearizability.no_order", "", "read_covers_writes.stale_index"},
     {"unobserved_violation.real_time_order", "", "read_covers_writes.stale_index"},

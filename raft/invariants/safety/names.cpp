@@ -38,6 +38,10 @@ constexpr std::array<std::string_view, evidence_count> reasons = {
     "a leader may have passed through a configuration within one call",
     "the members are unknown",
     "the members in snapshots are unknown",
+    "the kinds of messages are unknown",
+    "the terms of messages are unknown",
+    "the answers of replies are unknown",
+    "acknowledged indexes are unknown",
 };
 
 }  // namespace

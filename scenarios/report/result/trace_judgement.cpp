@@ -13,6 +13,7 @@
 #include "kv/store/trace_schema.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
+#include "scenarios/verdict/substance.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -65,6 +66,7 @@ Result<Judgement> judge(const sim::Trace& trace, const std::string& file, Explai
         judgement.known = std::move(result.exemptions);
         judgement.checked = offline.checked;
         judgement.skipped = offline.findings.skipped();
+        judgement.omitted = omitted_fields(offline.findings);
         judgement.observations = offline.observations;
         judgement.operations = offline.history.size();
         if (explain == ExplainMode::with_explanation)

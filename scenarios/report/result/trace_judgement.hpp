@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,7 @@ struct Judgement {
     std::vector<scenarios::ExcusedFinding> excused;
     std::vector<scenarios::Exemption> known;  // for these
     raft::CheckSet checked;                   // those that compared something
+    std::set<std::string> omitted;            // as in RunFigures
     std::uint64_t observations = 0;
     std::uint64_t operations = 0;
 };

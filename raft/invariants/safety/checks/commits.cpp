@@ -88,6 +88,11 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
     const Configuration& members = counted_by(s);
     const NodeSet holders = confirmed_copies(s, entry);
     if (is_majority(holders, members)) return;
+    // n1 commits an entry that needs the copy of n2, but no acknowledgement has ever had an index.
+    // They all look like replies to heartbeats, so persisted_before_sent can't see an early one.
+    if (!has_acked_entry_ && entry.index > first_entries_.index &&
+        !quorums_.is_declared_enough(NodeSet::of(s.self), members))
+        findings().skip_without(Evidence::ack_indexes);
     facts.add({{FindingFact::declared_quorum, quorums_.is_declared_enough(holders, members)},
                {FindingFact::members_in_flux,
                 members != configuration_of(s) || is_skipped(Check::latest_configuration)}});

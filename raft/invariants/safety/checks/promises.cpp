@@ -39,6 +39,7 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
 
 // Adds the acknowledgement to those that its leader may count, if that has led no later term.
 void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
+    if (o.entry.index > Index{}) has_acked_entry_ = true;
     // n2 fetches after its entry 7 of term 2, but the leader has another one. That promises
     // nothing, even if n2 has the leader's entry in memory by the time that the fetch leaves. If
     // the leader counts it, match_is_acknowledged objects.

@@ -87,6 +87,7 @@ void write_run_coverage(const scenarios::RunResult& result, Json& json) {
     if (!figures.asked.empty()) json["asked"] = figures.asked;
     if (!figures.asked.empty()) json["fairness"] = figures.fairness;
     if (!figures.worked.empty()) json["worked"] = figures.worked;
+    if (!figures.omitted.empty()) json["omitted"] = figures.omitted;
     for (const scenarios::Finding& advice : result.advice)
         json["advice"].push_back({{"id", advice.id}, {"sentence", advice.sentence}});
 }
@@ -99,6 +100,7 @@ void read_run_coverage(const Json& json, scenarios::RunResult& result) {
     if (json.contains("asked")) json["asked"].get_to(figures.asked);
     if (json.contains("fairness")) figures.fairness = count_in(json["fairness"]);
     if (json.contains("worked")) json["worked"].get_to(figures.worked);
+    if (json.contains("omitted")) json["omitted"].get_to(figures.omitted);
     for (const Json& saved : json.value("advice", Json::array())) {
         scenarios::Finding& advice = result.advice.emplace_back();
         saved.at("id").get_to(advice.id);

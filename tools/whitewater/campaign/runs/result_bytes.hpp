@@ -33,7 +33,7 @@ inline auto fields_of(scenarios::RunFigures& figures) {
     return std::tie(figures.ended, figures.steps, figures.records, figures.elections,
                     figures.committed, figures.operations, figures.answered, figures.recovery,
                     figures.faults, figures.linearizability, figures.fault_counts, figures.checked,
-                    figures.asked, figures.worked, figures.fairness);
+                    figures.asked, figures.worked, figures.omitted, figures.fairness);
 }
 
 inline auto fields_of(scenarios::RunResult& result) {

@@ -3,8 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
-#include <optional>
+#include <set>
 
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/result/short_explanation.hpp"
@@ -25,25 +26,43 @@ using scenarios::Verdict;
 
 namespace {
 
-bool ended_at_known_finding(const sim::Trace& trace) {
-    return !trace.findings.empty() && trace.findings.front().id == scenarios::ended_by_known;
+Verdict verdict_of(const scenarios::Judgement& judged) {
+    return judged.findings.empty() ? Verdict::passed : judged.findings.front().verdict;
 }
 
-Verdict verdict_of(const sim::Trace& trace, const scenarios::Judgement& judged) {
-    if (!judged.findings.empty()) return judged.findings.front().verdict;
-    return trace.records.empty() || ended_at_known_finding(trace) ? Verdict::vacuous
-                                                                  : Verdict::passed;
+// Returns true if the checkers have just found a violation of the same check, whether or not it
+// counts with the present options.
+bool was_found_again(const Finding& reported, const scenarios::Judgement& judged) {
+    const auto is_same = [&](const Finding& found) { return found.name == reported.name; };
+    return std::any_of(judged.findings.begin(), judged.findings.end(), is_same) ||
+           std::any_of(judged.advice.begin(), judged.advice.end(), is_same) ||
+           std::any_of(judged.excused.begin(), judged.excused.end(),
+                       [&](const auto& excused) { return is_same(excused.finding); });
 }
 
-// Adds the crashes that the trace's header reports, if the checkers found nothing. If n1 panics at
-// 2 ms, no event shows that. Other findings in the header are left out: the checkers have just
-// redone theirs, and a failed step of the scenario says nothing about safety.
-void add_crashes(const sim::Trace& trace, scenarios::Judgement& judged) {
-    if (!judged.findings.empty()) return;
-    for (const Finding& finding : scenarios::findings_of(trace))
-        if ((finding.verdict == Verdict::safety || finding.verdict == Verdict::internal_error) &&
-            !raft::check_named(finding.name))
-            judged.findings.push_back(finding);
+// Completes the checkers' findings, so that the trace gets the verdict of its run. No event shows
+// that n1 has panicked, or that a step has timed out, so those findings come from the header.
+void judge_as_run(const sim::Trace& trace, scenarios::Judgement& judged) {
+    scenarios::RunResult result;
+    result.findings = judged.findings;
+    for (Finding& reported : scenarios::findings_of(trace)) {
+        // It was the run that the user cut short, and not this command.
+        if (reported.verdict == Verdict::interrupted) reported.verdict = Verdict::undecided;
+        if (!was_found_again(reported, judged)) result.findings.push_back(reported);
+    }
+    if (result.findings.empty() && trace.records.empty())
+        result.findings = {
+            scenarios::make_finding(Verdict::vacuous, "vacuity_check.nothing_happened",
+                                    "the trace has no events, so nothing was checked")};
+    const std::set<std::string> known(trace.known.begin(), trace.known.end());
+    ignore_known(result, known);
+    // If the checkers have reached that verdict by themselves, their findings stand.
+    if (!judged.findings.empty() && verdict_of(judged) == result.verdict) return;
+    result.figures.omitted = judged.omitted;
+    scenarios::Tally tally;
+    tally.add(result);
+    judged.findings =
+        result.findings.empty() ? judge_vacuity(tally, known).findings : result.findings;
 }
 
 std::vector<scenarios::Exemption> exemptions_of(const sim::Trace& trace,
@@ -66,15 +85,6 @@ std::string notes_on(const sim::Trace& trace, const scenarios::Judgement& judged
            advice_lines(judged.advice);
 }
 
-// Returns the failure that the trace's header reports. Returns nullopt if the checkers have found
-// the same one, but count it only as advice.
-std::optional<Finding> failure_of_run(const sim::Trace& trace, const scenarios::Judgement& judged) {
-    std::optional<Finding> reported = scenarios::finding_of_header(trace);
-    for (const Finding& finding : judged.advice)
-        if (reported && reported->name == finding.name) return std::nullopt;
-    return reported;
-}
-
 // Returns the cause and its events for a user who hasn't asked for the whole story.
 std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
     if (trace.records.size() > scenarios::most_events_explained_unasked) return {};
@@ -84,24 +94,17 @@ std::string cause_of_failure(const sim::Trace& trace, const std::string& file) {
 }
 
 // Prints the verdict on a trace for people: vacuous, failed with its findings and their cause, or
-// passed. A trace can pass although its run failed, because some checks need more than the trace.
-// The text then says so.
+// passed.
 void print_text(const sim::Trace& trace, const std::string& file,
                 const scenarios::Judgement& judged) {
-    const std::optional<Finding> reported = failure_of_run(trace, judged);
-    const bool failed = !judged.findings.empty() || reported.has_value();
     const std::string explanation =
-        tools::to_text(judged.explanation, trace, title_of_explanation(failed));
+        tools::to_text(judged.explanation, trace, title_of_explanation(!judged.findings.empty()));
     const std::string raft = trace.raft.empty() ? "" : "  " + printable(trace.raft);
     const std::string run =
         fmt::format("run of {} seed {}{}", printable(trace.scenario_file), trace.seed, raft);
-    if (verdict_of(trace, judged) == Verdict::vacuous) {
-        print_out("vacuous  {}  {}: {}\n", file, run,
-                  ended_at_known_finding(trace)
-                      ? trace.findings.front().sentence
-                      : "the trace has no events, so nothing was checked");
-        return;
-    }
+    if (verdict_of(judged) == Verdict::vacuous)
+        return print_out("vacuous  {}  {}: {}\n", file, run,
+                         printable(judged.findings.front().sentence));
     const std::string exemptions = notes_on(trace, judged);
     if (!judged.findings.empty()) {
         print_out("FAILED  {}  {}\n", file, run);
@@ -120,11 +123,6 @@ void print_text(const sim::Trace& trace, const std::string& file,
     print_out("passed  {}  {}: {} observations, {} operations, {} events\n", file, run,
               judged.observations, judged.operations, trace.records.size());
     print_wrapped(exemptions);
-    if (reported)
-        print_out(
-            "  The trace shows no violation, but the run failed a check that needs more than its "
-            "trace:\n  {}: {}: {}\n",
-            name_of(reported->verdict), printable(reported->name), printable(reported->sentence));
     print_lines(explanation);
 }
 
@@ -142,8 +140,8 @@ void print_json(const sim::Trace& trace, const std::string& file,
     line["events"] = trace.records.size();
     line["observations"] = judged.observations;
     line["operations"] = judged.operations;
-    line["verdict"] = name_of(verdict_of(trace, judged));
-    line["exit"] = exit_code(verdict_of(trace, judged));
+    line["verdict"] = name_of(verdict_of(judged));
+    line["exit"] = exit_code(verdict_of(judged));
     line["verdict_of_run"] = trace.verdict;
     line["exemptions"] = exemptions_json(exemptions_of(trace, judged));
     line["findings"] = scenarios::findings_json(judged.findings);
@@ -173,7 +171,7 @@ std::string advice_lines(const std::vector<Finding>& advice) {
 }
 
 // Runs the checkers over a recorded trace for `whitewater check`, prints the result, and returns
-// the verdict. A crash leaves no event to check, so it is taken from the trace's header.
+// the verdict.
 Verdict check_trace(const sim::Trace& trace, const std::string& file,
                     scenarios::ExplainMode explain, ResultFormat format) {
     Result<scenarios::Judgement> judged = scenarios::judge(trace, file, explain);
@@ -181,13 +179,13 @@ Verdict check_trace(const sim::Trace& trace, const std::string& file,
         report_errors(judged.errors());
         return Verdict::usage;
     }
-    add_crashes(trace, judged.value());
+    judge_as_run(trace, judged.value());
     report_refuted_steps(judged.value().explanation, file);
     if (format == ResultFormat::json)
         print_json(trace, file, judged.value());
     else
         print_text(trace, file, judged.value());
-    return verdict_of(trace, judged.value());
+    return verdict_of(judged.value());
 }
 
 }  // namespace whitewater::tools
