@@ -145,11 +145,11 @@ void Observer::sends(const Outgoing& message, Envelope::Claim claim) {
 }
 
 // The server has acted on a vote or an acknowledgement that only a message with an incomplete
-// description can have brought. For the usual replies, their sender has reported what they lack.
+// description can have brought. For the usual replies, their sender has reported what they lack. A
+// reply to a snapshot needs no answer, because that of the paper has none (Figure 5.3).
 void Observer::relies_on_unknown_message(Evidence promise) {
     missing(promise);
     if (last_unknown_ == MessageKind::other) missing(Evidence::message_kinds);
-    if (last_unknown_ == MessageKind::install_snapshot_reply) missing(Evidence::reply_answers);
 }
 
 void Observer::got_vote(NodeId voter, Term term) {

@@ -181,7 +181,7 @@ TEST(Commands, CheckReportsAFailureThatOnlyTheRunCouldDetect) {
         traced(on_disk("nodes 3\nseed 1\n\nawait leader within 5s\nexpect n1 is leader\n"
                        "expect n2 is leader\n"));
     const CommandResult result = result_of(check_command, {trace});
-    EXPECT_EQ(result.code, 0) << result.err;
+    EXPECT_EQ(result.code, 5) << result.err;
     EXPECT_NE(result.out.find("\n  expectation: expect: "), std::string::npos) << result.out;
     const std::string sound = traced(on_disk("nodes 3\n\nawait leader within 5s\n"));
     EXPECT_EQ(result_of(check_command, {sound}).out.find("failed"), std::string::npos);
