@@ -42,7 +42,7 @@ class TestRuns final : RunSource {
     void finish_comparison();
     void object_to_fixed_bugs();
     std::string evidence_from_base(const scenarios::KeptFailure& kept);
-    void take(const RunId& run, const ScenarioAnswer& answer);
+    void take(RunRecord record, const scenarios::RunResult& result);
     scenarios::Scenario scenario_of(const RunId& run) const;
     SimulationOptions options_of(const RunId& run) const;
 
