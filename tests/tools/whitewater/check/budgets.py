@@ -72,7 +72,7 @@ class Budgets(CheckTest):
         lines = [",".join(map(str, (client, *row))) for client, row in enumerate(rows)]
         text = HEADER.replace("\n", ",table\n") + "\n".join(lines) + "\n"
         self.expect(UNDECIDED, text, "--budget 0ms", says="--budget was too small")
-        self.expect(UNDECIDED, text, says="--field group=NAME")
+        self.expect(UNDECIDED, text, says="--field group=table")
 
 
 if __name__ == "__main__":
