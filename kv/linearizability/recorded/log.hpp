@@ -166,10 +166,11 @@ struct UnknownField {
     std::vector<std::uint32_t> values{};  // hashes, by Logged::number; 0 if an operation lacks it
     bool is_of_calls = false;
     bool is_boolean = false;
-    bool is_in_empty_read = false;  // true if it is in the answer to a read that shows no value
-    bool is_in_full_read = false;   // likewise, that shows one
-    bool has_inner_value = false;   // true if it is an object with a field "value"
-    bool may_be_time = false;       // true if it could order the events, and not as the lines do
+    bool is_in_empty_read = false;     // true if it is in the answer to a read that shows no value
+    bool is_in_full_read = false;      // likewise, that shows one
+    bool has_inner_value = false;      // true if it is an object with a field "value"
+    bool may_be_time = false;          // true if it could order the events, and not as the lines do
+    std::optional<bool> may_be_end{};  // true if it could be the missing time of an answer
 };
 
 struct Log {

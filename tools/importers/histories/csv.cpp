@@ -336,10 +336,20 @@ std::optional<Diagnostic> read_csv(std::string_view text, LogBuilder& builder,
     CsvRows rows = *find_table(text, dialect.renamings, *builder.log().store);
     builder.log().style = "csv";
     rows.line += builder.lines_before();
-    for (int line = builder.lines_before() + 1; line < rows.line; ++line)
-        builder.ignore({Ignored::Kind::line, "before the header"}, line);
+    const int header_line = rows.line;
     const std::optional<Padding> padding = padding_of(rows);
     const std::vector<Datum> names = rows.take_row();
+    std::string_view above = text;
+    for (int line = builder.lines_before() + 1; line < header_line; ++line) {
+        // A spreadsheet pads a title to the width of the table, but with blank cells.
+        auto row = CsvRows{take_line(above), rows.separator, rows.store}.take_row();
+        const bool is_row =
+            row.size() == names.size() && std::erase_if(row, is_blank) + 2 < names.size();
+        builder.ignore(
+            {Ignored::Kind::line, "before the header", is_row ? Doubt::of_any_verdict : Doubt::none,
+             "may be an operation; move the header above it"},
+            line);
+    }
     RecordReader reader(builder, dialect);
     std::vector<Datum> memory;
     while (!rows.text.empty()) {

@@ -202,10 +202,9 @@ void LogBuilder::note_contradictions(const LoggedEvent& end, const Logged& opera
 
 void LogBuilder::note_other_fields(const LoggedEvent& event, const Logged& operation) {
     const std::vector<Datum>& fields = event.other_fields;
-    const auto time = event.has_time ? std::optional(event.time) : std::nullopt;
     const bool is_counted = log_.has_whole_operations && operation.ending;  // with the call
     for (std::size_t i = 0; i < fields.size(); i += 2) {
-        const Ignored field = other_fields_.judge(fields[i].text, fields[i + 1], operation, time);
+        const Ignored field = other_fields_.judge(fields[i].text, fields[i + 1], operation, event);
         if (!is_counted || field.doubt != Doubt::none) ignore(field, event.line);
     }
 }

@@ -67,6 +67,7 @@ struct LoggedEvent {
     enum class Type : std::uint8_t { invoke, ok, fail, info, disturbance };
 
     Type type = Type::invoke;
+    bool is_unanswered = false;  // true if it is `info` only because its record shows no answer
     bool has_key = false;
     bool has_value = false;
     bool is_mismatch = false;

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tools/importers/histories/field_finder.hpp"
+#include "tools/importers/histories/log_builder.hpp"
 #include "tools/importers/histories/times.hpp"
 
 namespace whitewater::linearizability {
@@ -39,7 +40,7 @@ bool shows_nothing(const Logged& read) {
 // operation, whether it comes with calls, and whether it comes with reads that show no value. That
 // is judged after the whole history is read, so nearly every field counts as harmless here.
 Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logged& operation,
-                           std::optional<std::int64_t> event_time) {
+                           const LoggedEvent& event) {
     constexpr std::size_t spare_slots = 256;  // so that `values` seldom grows
     const Ignored harmless{Ignored::Kind::field, name};
     if (is_blank(value)) return harmless;
@@ -49,7 +50,12 @@ Ignored OtherFields::judge(std::string_view name, const Datum& value, const Logg
         return {harmless.kind, name, Doubt::of_violation, "is one of too many unknown fields"};
     if (known == known_.end()) known = known_.insert(known, Known{UnknownField{std::string(name)}});
     // Only if the event has no time of its own may this field be the missing time.
-    if (!event_time && known->is_time) follow_time(*known, value, operation);
+    if (!event.has_time && known->is_time) follow_time(*known, value, operation);
+    // "done":4 may end a put that starts at 3 and has no "end". "node":4 may not, because the
+    // operations that have an end have a node, too.
+    if (event.is_unanswered && exact_time(value) >= ExactTime(event.when()))
+        known->field.may_be_end = known->field.may_be_end.value_or(true);
+    if (operation.ending == Ending::ok) known->field.may_be_end = false;
     const bool has_failed = operation.ending.value_or(Ending::ok) != Ending::ok;
     if (has_failed && is_read_operation(operation.f) && may_stand_for_nil(value))
         return {harmless.kind, name, Doubt::of_pass, "may mean a missing key; log that as ok"};

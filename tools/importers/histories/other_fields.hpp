@@ -6,7 +6,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,6 +13,8 @@
 #include "kv/linearizability/recorded/log.hpp"
 
 namespace whitewater::linearizability {
+
+struct LoggedEvent;
 
 // Returns the hash under which UnknownField keeps a value. It is never 0.
 std::uint32_t hash_of_value(const Datum& value);
@@ -24,11 +25,10 @@ bool shows_nothing(const Logged& read);
 // Collects the unknown fields of a history, with a hash of each operation's value.
 class OtherFields {
   public:
-    // Records an unknown field of the latest event of `operation`, and returns how to count it. The
-    // result says if this value alone makes the verdict doubtful, as "applied":false does in a cas.
-    // `event_time` is the time of that event, if the reader found one.
+    // Records an unknown field of `event`, the latest of `operation`, and returns how to count it.
+    // The result says if this value alone causes a doubt, as "applied":false does in a cas.
     Ignored judge(std::string_view name, const Datum& value, const Logged& operation,
-                  std::optional<std::int64_t> event_time);
+                  const LoggedEvent& event);
     // Sets Log::unknown_fields. Call it after the last event.
     void move_to(Log& log);
 

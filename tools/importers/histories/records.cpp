@@ -26,6 +26,11 @@ bool is_nonzero(const Datum& value) {
     return !is_blank(value) && as_flag(value) != false;
 }
 
+// Returns true if the value is one of `words`, each of which has a bar on both sides.
+bool is_among(const Datum& value, std::string_view words) {
+    return value.is_word() && words.contains('|' + in_lower_case(value.text) + '|');
+}
+
 // Returns true if the field reports an error. {} does, because Go marshals most errors like that.
 bool is_error(const Datum* value) {
     return value != nullptr && (value->kind == Datum::Kind::map || is_nonzero(*value));
@@ -256,7 +261,7 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
         end.type = EventType::info;
     }
     const Datum* error = record_.take({"error", "err"});
-    const bool has_error = is_error(error);
+    const bool has_error = is_error(error) && dialect_.meaning_of(*error) != "ok";
     const bool is_read = is_read_operation(end.f);
     if (has_error && end.type == EventType::ok) {
         end.type = is_given(outcome) ? EventType::ok : EventType::info;
@@ -265,7 +270,8 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
                (may_stand_for_nil(*error) || dialect_.meaning_of(*error) == "miss")) {
         take_error(*error, end);  // many clients report a missing key as a failure
     }
-    if (is_read && end.type == EventType::info && !is_given(outcome) && !has_error) {
+    end.is_unanswered = end.type == EventType::info && !is_given(outcome) && !has_error;
+    if (is_read && end.is_unanswered) {
         const auto* result = record_.find({"output.value", "result.value", "result", "output"});
         if (is_nonzero(end.value) || (result != nullptr && is_nonzero(*result->value)))
             builder_.ignore({Ignored::Kind::assumption, "unanswered", Doubt::of_pass,
@@ -288,7 +294,8 @@ std::optional<Diagnostic> RecordReader::take_outcome(LoggedEvent& end) {
 }
 
 // Sets the type of `end`, which is `ok` if the record has such an outcome beside its error. The
-// error may be an answer: that the key is missing, or that a cas has found another value.
+// error may be an answer: that the key is missing, or that a cas has found another value. It may
+// also only fill the cell, as "N/A" does.
 void RecordReader::take_error(const Datum& error, LoggedEvent& end) {
     const bool may_miss = is_read_operation(end.f) || end.f == "cas" || is_remove(end.f);
     const bool may_be_answer = may_miss || end.type == EventType::ok;
@@ -302,13 +309,19 @@ void RecordReader::take_error(const Datum& error, LoggedEvent& end) {
     }
     const auto type = error.kind == Datum::Kind::boolean ? std::nullopt : type_of(error);
     end.type = type == EventType::ok ? EventType::ok : EventType::info;
-    if (type || !may_be_answer) return;
-    builder_.ignore({Ignored::Kind::field, name_of_field(&error),
-                     is_read_operation(end.f) ? Doubt::of_pass : Doubt::of_any_verdict,
-                     "may be an answer, such as a missing key (--field miss=TEXT)", "error",
-                     builder_.log().store->keep(fmt::format(
-                         "--field miss={0}\n--field info={0}\n--field ok={0}", text_of(error)))},
-                    end.line);
+    const bool is_filler =
+        is_among(error, "|n/a|#n/a|na|nan|-|--|no|no error|none|null|nil|<nil>|undefined|false|0|");
+    if (type || !(may_be_answer || is_filler)) return;
+    builder_.ignore(
+        {Ignored::Kind::field, name_of_field(&error),
+         may_be_answer && !is_read_operation(end.f) ? Doubt::of_any_verdict : Doubt::of_pass,
+         is_filler ? "may mean that there was no error"
+                   : "may be an answer, such as a missing key (--field miss=TEXT)",
+         "error",
+         builder_.log().store->keep(
+             fmt::format("--field {1}={0}\n--field miss={0}\n--field info={0}\n--field ok={0}",
+                         text_of(error), is_filler ? "ok" : "miss"))},
+        end.line);
 }
 
 // Returns true if an object under "result" or "output" holds the parts of a reply, as in
@@ -328,10 +341,18 @@ const Datum* RecordReader::take_returned_value() {
 
 void RecordReader::take_stated_values(LoggedEvent& end) {
     using Role = StatedValue::Role;
-    const auto* flag = record_.find({"found", "exists", "existed"});
-    if (flag != nullptr && as_flag(*flag->value))
-        end.stated.push_back(
-            {Role::found, *record_.take({"found", "exists", "existed"}), flag->name->text});
+    const FieldFinder::Names names = {"found", "exists", "existed"};
+    if (const auto* field = record_.find(names)) {
+        Datum flag = *field->value;
+        if (const bool is_yes = is_among(flag, "|yes|y|t|"); is_yes || is_among(flag, "|no|n|f|"))
+            flag = {Datum::Kind::boolean, flag.line, flag.column, is_yes ? 1 : 0, {}, {}};
+        if (as_flag(flag))
+            end.stated.push_back({Role::found, flag, name_of_field(record_.take(names))});
+        else if (!is_blank(flag) && is_read_operation(end.f) && !dialect_.renames("result"))
+            builder_.ignore({Ignored::Kind::field, field->name->text, Doubt::of_pass,
+                             "may say whether the key existed; write true or false"},
+                            end.line);
+    }
     if (is_read_operation(end.f)) return;
     // Other names, and also these two, may be those of anything.
     for (const auto& [name, role] : {std::pair{"before", Role::before}, {"after", Role::after}})

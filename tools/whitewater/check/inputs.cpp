@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -98,7 +99,7 @@ bool is_named_like_a_recording(const std::string& file) {
     if (name == "results.edn.") return false;
     return name.find('.') + 1 == name.size() ||
            has_any(name, {".edn.", ".json.", ".jsonl.", ".ndjson.", ".log.", ".txt.", ".out.",
-                          ".trace."});
+                          ".trace.", ".csv.", ".tsv."});
 }
 
 // Returns true for a history or a log that is compressed, or in an encoding that we don't read.
@@ -110,7 +111,7 @@ bool is_unreadable_recording(std::string_view text, const std::string& file,
     // The files of a storage engine are binary, too, and often have no extension, or end in .log.
     const std::string ending = std::filesystem::path(file).extension();
     if (!ending.empty() && ending != ".log" && ending != ".txt")
-        return is_named_like_a_recording(file) || has_extension(file, ".csv");
+        return is_named_like_a_recording(file);
     std::string narrowed(text);  // as UTF-16 without its zeros
     std::erase(narrowed, '\0');
     return is_server_log(narrowed, renamings) || has_call(narrowed);
@@ -126,6 +127,7 @@ bool should_check_file(const std::string& file, const Result<Bytes>& bytes,
     if (!sim::is_binary_trace(bytes.value()) && is_unreadable_recording(text, file, renamings))
         return true;
     if (trimmed(text).empty()) return false;
+    if (has_extension(file, ".csv") || has_extension(file, ".tsv")) return true;  // with any header
     if (sim::is_binary_trace(bytes.value()) || sim::is_text_trace(bytes.value()) ||
         is_server_log(text, renamings) || linearizability::is_csv_history(text, renamings))
         return true;
@@ -200,6 +202,30 @@ bool has_unknown_order(const Log& log) {
     return true;
 }
 
+// Returns true if each history has one client, these differ, and some were active at the same time.
+// Separate runs either use the same clients again, or follow each other on one clock.
+bool seem_of_one_run(const std::vector<TraceOrHistory>& recordings) {
+    std::set<std::string> clients;
+    std::multimap<std::int64_t, std::int64_t> spans;  // from the first event to the last
+    for (const TraceOrHistory& recording : recordings) {
+        const Log* log = std::get_if<Log>(&recording.contents);
+        if (log == nullptr) continue;
+        if (!log->has_times) return false;
+        const linearizability::Logged& first = log->operations.front();
+        const auto& names = log->process_names;
+        if (!clients.insert(names.empty() ? std::to_string(first.process) : names.begin()->second)
+                 .second)
+            return false;
+        std::int64_t& last = spans.emplace(first.call_time, first.call_time)->second;
+        for (const linearizability::Logged& operation : log->operations) {
+            if (operation.process != first.process) return false;
+            last = std::max({last, operation.call_time, operation.end_time});
+        }
+    }
+    const auto overlap = [](const auto& a, const auto& b) { return a.second >= b.first; };
+    return std::adjacent_find(spans.begin(), spans.end(), overlap) != spans.end();
+}
+
 bool has_violation(const ServerLogs& logs) {
     return !judge_server_logs(logs, raft::Gravity::hazard).findings.is_empty();
 }
@@ -235,6 +261,10 @@ class InputsReader {
 
     Inputs finish() {
         for (const auto& [report, files] : files_by_history_) take_history(files);
+        if (seem_of_one_run(inputs_.recordings))
+            if (Result<Log> log =
+                    linearizability::read_logs(all_histories_, format_, options_.renamings))
+                inputs_.joined = std::move(log.value());
         take_blank_files();
         try_groups();
         return std::move(inputs_);
@@ -335,6 +365,7 @@ class InputsReader {
         }
         // A history refers to its text without copying it, so `inputs_` must own the bytes.
         const NamedText text{as_text(inputs_.texts.emplace_back(std::move(bytes))), file};
+        all_histories_.push_back(text);
         const auto format_of_text = [&] {
             return format_ ? format_ : linearizability::detect_format(text.text);
         };
@@ -369,6 +400,7 @@ class InputsReader {
     const LogOptions& options_;
     std::map<std::string, std::vector<NamedText>> files_by_history_;  // those read together
     std::vector<NamedText> logs_;                                     // of servers
+    std::vector<NamedText> all_histories_;
     std::vector<std::string> blank_files_;
     Inputs inputs_;
 };

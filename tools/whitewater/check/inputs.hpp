@@ -27,6 +27,7 @@ struct Inputs {
     std::vector<std::string> files;          // all that were read
     std::vector<std::string> skipped;        // files in folders that are no trace, history, or log
     std::vector<Diagnostic> errors;
+    std::optional<linearizability::Log> joined;  // all histories as one, if each is of one client
 };
 
 enum class HistoryGrouping : std::uint8_t { apart, together };

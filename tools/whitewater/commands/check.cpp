@@ -202,6 +202,7 @@ int check_command(const std::vector<std::string>& words) {
     const auto histories =
         std::count_if(inputs.recordings.begin(), inputs.recordings.end(), has_operations);
     options.is_one_of_several = histories > 1;
+    options.fails_together = inputs.joined && !history_passes(*inputs.joined, options);
     scenarios::WorstFinding worst;
     for (TraceOrHistory& input : inputs.recordings) {
         if (is_interrupted()) {  // by a closed pipe

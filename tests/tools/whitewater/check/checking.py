@@ -15,7 +15,7 @@ def json_lines(*objects: object) -> str:
 
 class CheckTest(unittest.TestCase):
     def expect(self, code: int, texts: str | list[str] | dict[str, str], options: str = "",
-               says: str = "") -> str:
+               says: str = "", as_folder: bool = False) -> str:
         """Checks one file for each text, compares the exit code and the output, and returns that.
 
         A dictionary has the texts by the names of their files.
@@ -29,6 +29,8 @@ class CheckTest(unittest.TestCase):
             for name, text in texts.items():
                 files.append(pathlib.Path(folder, name))
                 files[-1].write_text(text)
+            if as_folder:
+                files = [pathlib.Path(folder)]
             result = subprocess.run([os.environ["WHITEWATER"], "check", *files, *options.split()],
                                     capture_output=True, text=True)
         output = " ".join((result.stdout + result.stderr).split())

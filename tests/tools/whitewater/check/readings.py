@@ -88,6 +88,88 @@ class Answers(CheckTest):
         self.expect(UNDECIDED, events, says="'why' in line 4")
 
 
+class Flags(CheckTest):
+    def test_found_may_be_yes_or_no(self) -> None:
+        for yes, no in ("yes", "no"), ("Y", "N"), ("t", "f"):
+            self.expect(NOT_LINEARIZABLE, table(",found", "put,x,0,", f"get,x,0,{no}"))
+            self.expect(NOT_LINEARIZABLE, table(",found", "put,x,a,", f"delete,x,,{no}"))
+            self.expect(PASSED, table(",found", f"get,x,0,{no}", "put,x,0,", f"get,x,0,{yes}"))
+
+    def test_another_word_in_found_is_a_doubt(self) -> None:
+        text = table(",found", "put,x,0,", "get,x,0,absent")
+        self.expect(UNDECIDED, text, says="'found' in line 3 may say whether the key existed")
+        self.expect(PASSED, text, "--ignore found")
+
+
+class Headers(CheckTest):
+    def test_a_table_in_a_folder_is_not_skipped_for_its_header(self) -> None:
+        stale = table("", "put,x,a", "get,x,").replace(",op,", ",cmd,")
+        for name, text in ("b.csv", stale), ("b.TSV", stale.replace(",", "\t")):
+            files = {"a.csv": table("", "put,x,a"), name: text}
+            self.expect(REFUSED, files, says="--field op=NAME", as_folder=True)
+            self.expect(NOT_LINEARIZABLE, files, "--field op=cmd", as_folder=True)
+
+    def test_a_row_above_the_header_may_be_an_operation(self) -> None:
+        header, put, get = table("", "put,x,a", "get,x,").splitlines(keepends=True)
+        self.expect(UNDECIDED, "Run 2\n" + put + header + get, says="line 2 may be an operation")
+        self.expect(UNDECIDED, get + header + put, says="line 1 may be an operation")
+        for title in "Run 2,Monday,,,,\n", "# 3 servers, 2 clients, seed 7\n", "\n":
+            self.expect(PASSED, title + header + put, says="before the header")
+
+
+class UnknownOutcomes(CheckTest):
+    def test_the_end_of_a_write_may_have_another_name(self) -> None:
+        first = dict(op="put", key="x", value="a", start=1, end=2)
+        second = dict(op="put", key="x", value="b", start=3)
+        get = dict(op="get", key="x", value="a", start=5, end=6)
+        text = json_lines(first, second | {"done": 4}, get)
+        self.expect(UNDECIDED, text, says="--field end=done")
+        self.expect(NOT_LINEARIZABLE, text, "--field end=done")
+        self.expect(PASSED, text, "--ignore done")
+        self.expect(UNDECIDED, json_lines(first, second | {"done": 4, "error": "N/A"}, get),
+                    "--field ok=N/A", "--field end=done")
+        self.expect(UNDECIDED, "op,key,value,start,end,done\nput,x,a,1,,2\nget,x,,3,4,\n",
+                    says="'done' in line 2 may be the time of the answer")
+        for other in {"retries": 2}, {"error": "timeout", "code": 4}:
+            self.expect(PASSED, json_lines(first, second | other, get))
+        self.expect(PASSED, json_lines(*(row | {"node": 4} for row in (first, second, get))))
+
+    def test_an_error_may_only_fill_its_cell(self) -> None:
+        for filler in "N/A", "-", "NaN":
+            text = table(",error", f"put,x,a,{filler}", "get,x,,")
+            self.expect(UNDECIDED, text, says=f"--field ok={filler}")
+            self.expect(NOT_LINEARIZABLE, text, f"--field ok={filler}")
+            self.expect(PASSED, text, f"--field info={filler}")
+        self.expect(PASSED, table(",error", "put,x,a,no leader", "get,x,,"))
+
+
+def files_of_clients(first: str, second: str, start: int = 3, read: str = "") -> list[str]:
+    """Returns the table of a client that writes x, and that of one that reads it at `start`."""
+    header = "client,op,key,value,start,end\n"
+    return [f"{header}{first},put,x,a,1,2\n{first},get,x,a,8,9\n",
+            f"{header}{second},get,x,{read},{start},{start + 1}\n"]
+
+
+class FilesOfClients(CheckTest):
+    def test_they_do_not_pass_only_because_they_are_apart(self) -> None:
+        for files in files_of_clients("1", "2"), files_of_clients("alice", "bob"):
+            self.expect(UNDECIDED, files, says="--together")
+            self.assertNotIn('"verdict":"linearizable"', self.expect(UNDECIDED, files, "--json"))
+            self.expect(NOT_LINEARIZABLE, files, "--together")
+            self.expect(PASSED, files, "--ignore overlap")
+
+    def test_they_keep_a_verdict_that_they_also_have_together(self) -> None:
+        self.expect(PASSED, files_of_clients("1", "2", start=2))
+        self.expect(PASSED, files_of_clients("1", "2", start=2, read="0"), "--init 0")
+        self.expect(NOT_LINEARIZABLE, files_of_clients("1", "2", read="z"))
+
+    def test_separate_runs_pass(self) -> None:
+        self.expect(PASSED, files_of_clients("1", "1"))
+        self.expect(PASSED, files_of_clients("1", "2", start=20))
+        writer, reader = files_of_clients("1", "2")
+        self.expect(PASSED, [writer + "3,get,x,a,10,11\n", reader])
+
+
 def scan_and_get(read: str | None, scan: str = "range") -> str:
     return json_lines(
         dict(p=1, e="invoke", f="put", k="a/1", v="x"), dict(p=1, e="ok"),

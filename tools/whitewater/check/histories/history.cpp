@@ -353,12 +353,54 @@ void add_doubts(Log& log, const std::optional<Log>& exact, const CheckHistoryOpt
     for (const linearizability::Omission& doubt : found)
         log.omissions.note({doubt.kind, doubt.name, doubt.doubt, doubt.why, "", doubt.readings},
                            doubt.file, doubt.line);
+    if (options.fails_together)
+        log.omissions.note(
+            {linearizability::Ignored::Kind::assumption, "overlap", linearizability::Doubt::of_pass,
+             "may be from the same run as the other files, and they don't pass together", "",
+             "--together"},
+            log.file, log.operations.front().call_line);
     result.doubts = doubts_about(log, verdict.judgement, options.ignore);
     for (const auto& field : doubtful_fields(log, verdict, options)) result.doubts.push_back(field);
     result.commands = commands_to_settle(result.doubts, verdict.judgement, options);
 }
 
+bool has_answers(const Log& log) {
+    return has_ending(log, linearizability::Ending::ok) ||
+           has_ending(log, linearizability::Ending::fail);
+}
+
+// Applies the options to the log, and returns its verdict and the doubts about that.
+Result<HistoryResult> judge_history(Log& log, const CheckHistoryOptions& options) {
+    if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
+    const Result<std::vector<std::string>> assumed = remove_ignored_operations(log, options.ignore);
+    if (!assumed) return assumed.errors();
+    if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
+    // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
+    // value means none.
+    if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
+    // If the file has its own text for any time, an explanation quotes the times as written.
+    for (const linearizability::Logged& operation : log.operations)
+        log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
+    const std::optional<Log> exact = unify_value_spellings(log, options);
+    const TimelineOf timeline_of =
+        options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
+    // Without any answer there is nothing to search, and the verdict will be vacuous.
+    Result<LogVerdict> judged = has_answers(log)
+                                    ? judge_log(log, options.model, options.budget, timeline_of)
+                                    : LogVerdict();
+    if (!judged) return judged.errors();
+    HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
+    result.assumptions = assumed.value();
+    add_doubts(log, exact, options, result);
+    return result;
+}
+
 }  // namespace
+
+bool history_passes(Log& log, const CheckHistoryOptions& options) {
+    const Result<HistoryResult> result = judge_history(log, options);
+    return result && result.value().verdict() == scenarios::Verdict::passed;
+}
 
 bool is_history(std::string_view text) {
     // The start of a trace in JSON Lines. A truncated file may hold only part of it.
@@ -371,35 +413,13 @@ bool is_history(std::string_view text) {
 // options ask for. If something that the reader ignored could change the verdict, the result is
 // undecided.
 scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
-    if (options.is_exact && log.with_spaces) log = Log(*log.with_spaces);
-    const Result<std::vector<std::string>> assumed = remove_ignored_operations(log, options.ignore);
-    if (!assumed) {
-        report_errors(assumed.errors());
-        return scenarios::Verdict::usage;
-    }
-    if (options.initial) log.initial = initial_value(log.store->keep(*options.initial), *log.store);
-    // A history in a format such as CSV writes a missing value as an empty one. So an empty initial
-    // value means none.
-    if (!log.style.empty() && log.initial && text_of(*log.initial).empty()) log.initial.reset();
-    // If the file has its own text for any time, an explanation quotes the times as written.
-    for (const linearizability::Logged& operation : log.operations)
-        log.quotes_times |= !operation.call_time_text.empty() || !operation.end_time_text.empty();
-    const std::optional<Log> exact = unify_value_spellings(log, options);
-    const TimelineOf timeline_of =
-        options.html_file.empty() ? TimelineOf::violations : TimelineOf::everything;
-    // Without any answer there is nothing to search, and the verdict will be vacuous.
-    const bool has_answers = has_ending(log, linearizability::Ending::ok) ||
-                             has_ending(log, linearizability::Ending::fail);
-    Result<LogVerdict> judged =
-        has_answers ? judge_log(log, options.model, options.budget, timeline_of) : LogVerdict();
+    const Result<HistoryResult> judged = judge_history(log, options);
     if (!judged) {
         report_errors(judged.errors());
         return scenarios::Verdict::usage;
     }
-    HistoryResult result{log, std::move(judged.value()), {}, time_defects_of(log, options.ignore)};
-    result.assumptions = assumed.value();
+    const HistoryResult& result = judged.value();
     const LogVerdict& verdict = result.judged;
-    add_doubts(log, exact, options, result);
     // Warn only if the lines should have been in order. That can't be expected of several files, of
     // an etcd report, or of lines that each hold both a call and its end.
     if (log.order == linearizability::EventOrder::times && log.parts.empty() &&
@@ -415,7 +435,8 @@ scenarios::Verdict check_history(Log& log, const CheckHistoryOptions& options) {
         if (verdict.judgement == linearizability::Judgement::not_linearizable)
             print_violation(log, verdict);
     }
-    if (!options.html_file.empty() && has_answers) write_file(options.html_file, page_of(result));
+    if (!options.html_file.empty() && has_answers(log))
+        write_file(options.html_file, page_of(result));
     if (!options.order_file.empty()) write_order(options.order_file, log, verdict);
     return result.verdict();
 }

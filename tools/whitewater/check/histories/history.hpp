@@ -22,12 +22,16 @@ struct CheckHistoryOptions {
     std::string command;              // as the user has typed it
     bool json = false;
     bool is_one_of_several = false;
-    std::string html_file;   // empty: don't write one
-    std::string order_file;  // likewise; deleted if there is no linearization
+    bool fails_together = false;  // true if those seem to be of one run, which doesn't pass
+    std::string html_file;        // empty: don't write one
+    std::string order_file;       // likewise; deleted if there is no linearization
 };
 
 // Returns true if the text is a history rather than a trace of Whitewater.
 bool is_history(std::string_view text);
+
+// Returns true if check_history() would pass the history. Prints nothing.
+bool history_passes(linearizability::Log& log, const CheckHistoryOptions& options);
 
 // Checks one history, prints the result, and writes the requested files.
 scenarios::Verdict check_history(linearizability::Log& log, const CheckHistoryOptions& options);

@@ -205,6 +205,9 @@ std::vector<PossibleMeaning> possible_meanings_of(const UnknownField& field, con
             {"may be the time (--field time=NAME), and then the lines are not in "
              "the order of the events",
              "--field time=NAME"});
+    if (!fails && field.may_be_end == true)
+        meanings.push_back({"may be the time of the answer; in CSV, put all those in one column",
+                            "--field end=NAME"});
     const std::optional<Log> as_answers =
         comes_with_answers && (field.is_in_full_read || field.is_in_empty_read)
             ? with_answers_from(field, log)
