@@ -10,9 +10,11 @@ import uuid
 from datetime import date, datetime, timezone
 from os import getpid, urandom
 from random import randint
+from threading import get_ident
 from time import monotonic
 
 LOOP, AT_IMPORT, counter = asyncio.new_event_loop(), random.random(), itertools.count()
+THREAD = get_ident()
 print("a line during the import")
 
 

@@ -13,6 +13,7 @@ import logging
 import os
 import queue
 import random
+import resource
 import select
 import selectors
 import signal
@@ -163,6 +164,16 @@ async def tell_date(server):
           time.gmtime(os.times().elapsed).tm_year, hasattr(uuid, "uuid6") and uuid.uuid6().version)
 
 
+async def describe_thread(server):
+    thread = threading.current_thread()
+    assert thread is threading.main_thread() and thread.is_alive()
+    assert thread.ident == threading.get_ident() == library.THREAD
+    assert thread.native_id == threading.get_native_id() == os.getpid()
+    signal.pthread_kill(thread.ident, 0)
+    print(thread.ident, time.clock_gettime(time.pthread_getcpuclockid(thread.ident)) // 1e6,
+          resource.getrusage(resource.RUSAGE_SELF).ru_utime // 1e6)
+
+
 async def call_in_vain(server):  # call_in_vain finds: TimeoutError
     await ww.call(2, EMPTY, timeout=0)
 
@@ -232,6 +243,7 @@ CASES = {name: case for name, case in globals().items() if inspect.iscoroutinefu
     "spawn": lambda s: os.posix_spawnp("true", ["true"], {}),  # spawn says: starts a process
     "select": lambda s: select.select([], [], [], 0.001),  # select says: waits for a real file
     "selector": lambda s: selectors.DefaultSelector().select(0.001),  # selector says: a real file
+    "explicit": lambda s: selectors.SelectSelector().select(0.001),  # explicit says: a real file
     "alarm": lambda s: signal.alarm(100),  # alarm says: sets a real timer
     "stop": lambda s: asyncio.get_running_loop().stop(),  # stop says: runs the event loop itself
     "socket": lambda s: socket.socket(),  # socket says: give your library a transport

@@ -39,7 +39,7 @@ These are the rarer limits:
 
 - Exceptions that gather() returns because of return_exceptions=True go unnoticed.
 - time.time() and time.monotonic() read the same clock, so mixing them up goes unnoticed, too.
-- The process ID is simulated, but the IDs of threads and resource.getrusage() are real.
+- The IDs of the process and its thread are simulated, so /proc and C extensions don't know them.
 - Handlers for logging aren't called, because each line goes into the trace.
 - The servers of a run share their globals, and each run begins with the values from the import.
 - `python3 adapter.py` runs the imports twice, and `python3 -m whitewater adapter.py` only once.

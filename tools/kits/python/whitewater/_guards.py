@@ -5,6 +5,7 @@ import asyncio
 import gc
 import os
 import select
+import selectors
 import signal
 import socket
 import sys
@@ -87,7 +88,8 @@ def install() -> None:
     forbid(Loop, "create_connection create_server create_datagram_endpoint create_unix_connection "
            "create_unix_server getaddrinfo add_reader add_writer", SOCKET)
     forbid(socket.socket, "accept send sendall", SOCKET, in_server)
-    forbid(select, "select", WAIT, in_server)
+    for owner in select, selectors.SelectSelector:
+        forbid(owner, "select", WAIT, in_server)
     for poller in type(select.poll()), select.epoll:
         forbid(poller, "poll", WAIT, in_server)
     forbid(signal, "alarm setitimer pause sigwait sigwaitinfo sigtimedwait", WAIT, in_server)

@@ -4,7 +4,10 @@ import datetime
 import gc
 import os
 import random
+import resource
+import signal
 import sys
+import threading
 import time
 import uuid
 from collections.abc import Callable
@@ -16,6 +19,7 @@ from ._clock import YEAR_2000
 from ._loop import Future, GatheringFuture, Task
 
 LOWEST_PROCESS_ID = 5_000_000  # Linux has none that high, so no real process shares it
+THREAD_ID = LOWEST_PROCESS_ID
 
 # The generator for a module that draws while it is imported, when no server runs. With
 # Needs.NEW_PROCESS, each start has another seed.
@@ -64,7 +68,13 @@ def replacements() -> dict[object, Callable[..., object]]:
         os.getrandom: urandom,
         os.getpid: process_id,
         os.getppid: lambda: 1,
-        os.kill: lambda pid, signal: kill(getpid() if pid == process_id() else pid, signal),
+        os.kill: lambda pid, number: kill(getpid() if pid == process_id() else pid, number),
+        resource.getrusage: lambda who: resource.struct_rusage((now(), 0.0) + (0,) * 14),
+        threading.get_native_id: process_id,
+        threading.get_ident: lambda: THREAD_ID,
+        # The C library would take THREAD_ID for an address.
+        signal.pthread_kill: lambda thread, number: kill(getpid(), number),
+        time.pthread_getcpuclockid: lambda thread: time.CLOCK_THREAD_CPUTIME_ID,
         uuid.getnode: lambda: process_id() | 1 << 40,  # that bit marks an address that is no MAC
         asyncio.eager_task_factory: asyncio.create_eager_task_factory(Task),
         asyncio.get_event_loop: event_loop,
@@ -104,6 +114,10 @@ def install() -> None:
     os.environ["TZ"] = "UTC"
     time.tzset()
     replace_everywhere(replacements())
+    # The main thread keeps THREAD_ID after a fork, where threading would expect the real ID.
+    vars(threading.main_thread()).update(_ident=THREAD_ID, _after_fork=lambda new_ident=None: None)
+    vars(threading)["_active"] = {THREAD_ID: threading.main_thread()}
+    setattr(threading.Thread, "native_id", property(lambda thread: process_id()))
     setattr(uuid, "_generate_time_safe", None)  # with it, uuid1() would read the clock in C
     # asyncio creates each future and task under one of these names, and so do libraries.
     for module in asyncio, asyncio.futures, asyncio.tasks:
