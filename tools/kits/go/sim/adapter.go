@@ -38,10 +38,11 @@
 // A loop that computes for 3 seconds is reported with its stack. With a newer Go than it supports,
 // the build tests its changes to the runtime, and stops if one doesn't work. Set GOTOOLCHAIN then.
 //
-// Each start has its own process ID. Of the system calls for time and random numbers, only
-// clock_gettime, nanosleep, and getrandom are simulated. Thread IDs, unix.Getpid, and a clock that
-// is reached through go:linkname are real. A goroutine that an init function has started runs in
-// real time, so the run ends if a server wakes it.
+// Each start has its own process ID, which is also its thread ID. The system calls clock_gettime,
+// gettimeofday, nanosleep, and getrandom are simulated, as is a read of /dev/urandom. A call of
+// select or poll ends the run. unix.Getpid and unix.Gettid are real, because their assembly
+// bypasses package syscall. So is a clock that is reached through go:linkname. A goroutine that an
+// init function has started runs in real time, so the run ends if a server wakes it.
 //
 // A panic of a server is reported with its message and its stack, so the ID of the failure doesn't
 // depend on what the library prints. If your adapter recovers a panic, call

@@ -41,6 +41,10 @@ func answerCall(number uintptr, arguments [6]files.Argument) (uintptr, syscall.E
 	if call.IsForClock() {
 		result, err, _ := call.AnswerForMachine(nil)
 		return result, err
+	} else if size, ok := call.ReadRandomDevice(); ok {
+		return size, 0
+	} else if name, ok := files.RealWaits[number]; ok {
+		refuse("waits in real time with " + name + "; use Go's timers and channels")
 	} else if n != nil && n.HasFiles() {
 		if n.library.isWhole {
 			n.beforeFileCall()

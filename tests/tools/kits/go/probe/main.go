@@ -19,6 +19,7 @@ var activities = map[string]func(*server){"orders": noteOrders, "leftovers": not
 	"decode": decodeNothing, "field": readNoField, "restore": restoreNothing,
 	"marshal": marshalBadly, "unmarshal": unmarshalBadly,
 	"worker": useRealWorker, "ticker": useRealTicker, "reset": resetRealTimer,
+	"select": selectInKernel, "ppoll": pollInKernel,
 	"observe":  observeWithSpace,
 	"clocks":   noteClocks,
 	"defaults": func(*server) { noteDefaults() }}

@@ -35,6 +35,7 @@ var sources = []struct {
 	{"rand.Read", func(see func(any)) { data := make([]byte, 3); rand.Read(data); see(data) }},
 	{"rand/v2", draws(rand2.Int64)},
 	{"crypto/rand", func(see func(any)) { see(crypto.Text()) }},
+	{"getrandom", getrandom}, {"/dev/urandom", readDevice},
 	{"uuid-7", func(see func(any)) { see(uuid.NewV7()) }},
 	{"process-id", func(see func(any)) { see(os.Getpid()) }},
 	{"time-of-init", func(see func(any)) { see(time.Since(born)) }},

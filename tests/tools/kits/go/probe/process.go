@@ -48,7 +48,9 @@ func failSometimes(s *server) {
 }
 
 func sleepInKernel(*server) {
+	var pipe [2]int
+	_ = syscall.Pipe(pipe[:])
 	for {
-		_ = syscall.Pause()
+		_, _ = syscall.Read(pipe[0], make([]byte, 1))
 	}
 }

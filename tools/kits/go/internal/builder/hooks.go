@@ -73,7 +73,10 @@ var hooks = []hook{
 
 	// The process ID, and the clocks, timers, and goroutines that belong to no server
 	{stubs, "func Getpid(…{", "@ if true { return wwProcessID() };"},
+	{stubs, "func Gettid(…{", "@ if true { return wwProcessID() };"},
 	{stubs, "func Getppid(…{", "@ if true { return 1 };"},
+	// RET with an operand is a tail call. JMP would leave the saved frame pointer on the stack.
+	{"syscall/asm_linux_amd64.s", "TEXT ·gettimeofday(…-16", "@; RET ·wwGettimeofday(SB)"},
 	{calls, "\tvar errno uintptr", "@; a1 = wwRealProcess(trap, a1)"},
 	{timers, "\treturn time_now()", "if !mainInitDone.Load() { return wwTimeOfInit() }; @"},
 	{timers, ") maybeRunChan(…{", "@ wwUsesTimer(t);"},
@@ -113,6 +116,8 @@ var hooks = []hook{
 	{"uuid/uuid.go", "v7mu.Lock()",
 		"@; last, _ := wwLast.Get().([2]uint64); v7lastSecs, v7lastTimestamp = last[0], last[1]"},
 	{"uuid/uuid.go", "v7mu.Unlock()", "wwLast.Put([2]uint64{v7lastSecs, v7lastTimestamp}); @"},
+	{"runtime/vgetrandom_linux.go", "func vgetrandom(…{",
+		"@ if IsObserved() { return -1, false };"},
 	{"crypto/internal/sysrand/rand.go", "func Read(b []byte) {", "@ if wwFill(b) { return };"},
 
 	// Patches that make the order of maps and sync.Pool repeatable, and the same on all processors

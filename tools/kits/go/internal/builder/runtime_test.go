@@ -40,7 +40,7 @@ func TestRefusalOfANewerGoSaysWhatFails(t *testing.T) {
 		"undefined: renamed":                  {{file, place, "@ renamed();"}},
 		"crypto/rand: the seed has no effect": {{file, place, "@ b = nil;"}},
 		"crypto/rand: two processes differ": {{file, "import (", `@ "syscall"`},
-			{file, place, "@ t := syscall.Gettid(); b[0], b[1], b = byte(t), byte(t>>8), b[2:];"}},
+			{file, place, `@ size, _ := syscall.Readlink("/proc/self", b); b = b[size:];`}},
 	} {
 		message := fmt.Sprint(tryNewerGo(t, spoilers...))
 		for _, part := range []string{"go1.99.0 can't", words, "GOTOOLCHAIN=go1."} {

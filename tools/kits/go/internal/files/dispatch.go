@@ -31,6 +31,9 @@ var forbidden = map[uintptr]string{
 	sysCloseRange: "close_range",
 }
 
+// RealWaits names the calls that end the run, even without files, because they wait in real time.
+var RealWaits = map[uintptr]string{syscall.SYS_PSELECT6: "select", syscall.SYS_PPOLL: "poll"}
+
 // A pathEffect says whether a call changes the file that it names.
 type pathEffect int
 

@@ -40,7 +40,20 @@ func (c Call) AnswerForMachine(m Machine) (result uintptr, err syscall.Errno, ok
 // no Machine for those.
 func (c Call) IsForClock() bool {
 	return c.Number == syscall.SYS_CLOCK_GETTIME || c.Number == syscall.SYS_NANOSLEEP ||
-		c.Number == sysGetrandom
+		c.Number == syscall.SYS_GETTIMEOFDAY || c.Number == sysGetrandom
+}
+
+// ReadRandomDevice answers a read of the real /dev/random or /dev/urandom, which the program may
+// have opened before its servers started. For any other call, ok is false.
+func (c Call) ReadRandomDevice() (size uintptr, ok bool) {
+	const random, urandom = 0x108, 0x109 // their device numbers
+	var status syscall.Stat_t
+	if c.Number == syscall.SYS_READ && c.word(0) < lowestDescriptor &&
+		syscall.Fstat(c.Integer(0), &status) == nil &&
+		(status.Rdev == random || status.Rdev == urandom) {
+		return fillAtRandom(c.Buffer(1)), true
+	}
+	return 0, false
 }
 
 // answerForDevice handles the three standard descriptors, and /dev/urandom.
@@ -91,6 +104,10 @@ func (c *Call) answerForSystem(m Machine) (uintptr, errno) {
 		*(*syscall.Rusage)(c.Pointer(1)) = syscall.Rusage{}
 	case syscall.SYS_CLOCK_GETTIME:
 		*(*syscall.Timespec)(c.Pointer(1)) = syscall.NsecToTimespec(time.Now().UnixNano())
+	case syscall.SYS_GETTIMEOFDAY:
+		if now := (*syscall.Timeval)(c.Pointer(0)); now != nil {
+			*now = syscall.NsecToTimeval(time.Now().UnixMicro() * 1000)
+		}
 	case syscall.SYS_NANOSLEEP:
 		time.Sleep(time.Duration((*syscall.Timespec)(c.Pointer(0)).Nano()))
 	case syscall.SYS_KILL:

@@ -62,6 +62,7 @@ func (c *Call) become(number uintptr, arguments ...Argument) {
 
 func init() {
 	forbidden[syscall.SYS_FORK], forbidden[syscall.SYS_VFORK] = "fork", "vfork"
+	RealWaits[syscall.SYS_SELECT], RealWaits[syscall.SYS_POLL] = "select", "poll"
 	pathCalls[syscall.SYS_CHOWN] = pathCall{"chown", 0, changes, exists}
 	pathCalls[syscall.SYS_LCHOWN] = pathCall{"lchown", 0, changes, exists}
 	pathCalls[syscall.SYS_UTIME] = pathCall{"utime", 0, changes, exists}

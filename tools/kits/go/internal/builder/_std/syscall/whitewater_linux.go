@@ -27,6 +27,12 @@ var wwKernel func(number uintptr, arguments wwArguments) (uintptr, Errno)
 
 func wwProcessID() int { return runtime.ProcessID() }
 
+// wwGettimeofday replaces the call of the vDSO on x86-64, which x/sys/unix uses, too.
+func wwGettimeofday(now *Timeval) Errno {
+	_, _, err := RawSyscall(SYS_GETTIMEOFDAY, uintptr(unsafe.Pointer(now)), 0, 0)
+	return err
+}
+
 // wwRealProcess returns the first argument of a system call for the kernel, so that a server can
 // still signal itself. Package whole simulates signals instead.
 //
@@ -47,11 +53,13 @@ func wwDiverts(number uintptr) bool {
 
 // wwDivertsRaw returns true if a RawSyscall goes to the observer. The child of a fork makes raw
 // calls in its parent's memory, and must not run the observer. With simulated files, the only child
-// is the one with which package os tries out pidfd, and that only calls exit_group.
+// is the one with which package os tries out pidfd, and that only calls exit_group. No child reads
+// a clock.
 //
 //go:nosplit
 func wwDivertsRaw(number uintptr) bool {
-	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP
+	return runtime.IsObservedWithFiles() && number != SYS_EXIT_GROUP ||
+		(number == SYS_GETTIMEOFDAY || number == SYS_CLOCK_GETTIME) && runtime.IsObserved()
 }
 
 // wwDivert passes a system call to the observer instead of the kernel. `old` is where the stack was
