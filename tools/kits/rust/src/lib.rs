@@ -52,9 +52,9 @@
 //! # What is simulated
 //!
 //! - [`Instant`](std::time::Instant) and [`SystemTime`](std::time::SystemTime) read the server's
-//!   simulated clock.
-//! - The operating system's random numbers come from the seed. So do those of `rand`, and the order
-//!   of a `HashMap`.
+//!   simulated clock. So do the clocks of the C library, but `getrusage` and `times` end the run.
+//! - The operating system's random numbers come from the seed. So do those of `rand` and
+//!   `/dev/urandom`, and the order of a `HashMap`.
 //! - Each start of a server has its own thread-local variables. Statics are shared by the servers,
 //!   but begin afresh whenever none is running: see [`Raft::keeps_statics`].
 //! - Each panic is a finding, even if the library catches it.
@@ -67,9 +67,8 @@
 //!
 //! - The clock stands still during a step, so a loop that waits for it must await something.
 //! - `select!` of `futures` makes the same choices for each seed, because a counter seeds it.
-//! - Files, name resolution, system calls that bypass the C library, and its clocks that std
-//!   doesn't use, such as `gettimeofday`, are real. So is everything in another shared library that
-//!   the adapter loads.
+//! - Files, name resolution, and system calls that bypass the C library's wrappers are real. So is
+//!   everything in another shared library that the adapter loads.
 //! - A search formats no log lines. So a replay may differ from it if the arguments of a log line
 //!   draw random numbers or create a `HashMap`.
 //! - The servers share their statics, so don't install a global logger in `start`.

@@ -2,6 +2,7 @@
 //! sockets.
 
 use std::ffi::{CStr, c_char, c_int, c_long, c_uint, c_void};
+use std::os::unix::fs::MetadataExt;
 use std::ptr;
 use std::sync::OnceLock;
 
@@ -14,6 +15,7 @@ const SYS_FUTEX: c_long = if cfg!(target_arch = "x86_64") { 202 } else { 98 };
 const FUTEX_COMMAND_MASK: usize = 0x7f; // the higher bits are flags
 const FUTEX_WAIT: usize = 0;
 const FUTEX_WAIT_BITSET: usize = 9;
+const RANDOM_DEVICES: [u64; 2] = [0x108, 0x109]; // /dev/random and /dev/urandom
 const EPERM: c_int = 1;
 
 type Lookup = unsafe extern "C" fn(*mut c_void, *const c_char) -> *const c_void;
@@ -64,6 +66,29 @@ intercept! {
         Some(0)
     }
 
+    fn timespec_get(_, time: *mut [i64; 2], base: c_int) -> c_int {
+        // SAFETY: Both functions take the same room.
+        Some(unsafe { clock_gettime(0, time) } + base)
+    }
+
+    fn gettimeofday(node, time: *mut [i64; 2], zone: usize) -> c_int {
+        let now = node.clock.since_1970();
+        // SAFETY: The caller passes null, or room for seconds and microseconds.
+        *unsafe { time.as_mut() }? = [now.as_secs() as i64, now.subsec_micros().into()];
+        Some(0)
+    }
+
+    fn time(node, copy: *mut i64) -> i64 {
+        let seconds = node.clock.since_1970().as_secs() as i64;
+        // SAFETY: The caller passes null, or room for the result.
+        *unsafe { copy.as_mut() }.unwrap_or(&mut 0) = seconds;
+        Some(seconds)
+    }
+
+    fn clock(node,) -> i64 { Some(node.clock.since_1970().as_micros() as i64) }
+    fn times(node, usage: usize) -> i64 { refuse_usage(node).map(i64::from) }
+    fn getrusage(node, who: c_int, usage: usize) -> c_int { refuse_usage(node) }
+
     fn getpid(node,) -> c_int { Some(node.process_id) }
     fn getppid(_,) -> c_int { Some(1) }
 
@@ -73,6 +98,12 @@ intercept! {
             unsafe { room.add(offset).write(node.random.next() as u8) };
         }
         Some(size as isize)
+    }
+
+    fn read(_, descriptor: c_int, room: *mut u8, size: usize) -> isize {
+        let device = std::fs::metadata(format!("/proc/self/fd/{descriptor}")).ok()?.rdev();
+        // SAFETY: Both functions take the same room.
+        RANDOM_DEVICES.contains(&device).then(|| unsafe { getrandom(room, size, 0) })
     }
 
     // The crate getrandom comes here before its version 0.3. On Linux, a variadic function gets
@@ -139,6 +170,8 @@ intercept! {
     }
 
     fn nanosleep(node, duration: usize, rest: usize) -> c_int { refuse_sleep(node) }
+    fn usleep(node, microseconds: c_uint) -> c_int { refuse_sleep(node) }
+    fn sleep(node, seconds: c_uint) -> c_uint { refuse_sleep(node).and(Some(seconds)) }
 
     // A runtime of tokio asks for events without a timeout, which is no wait.
     fn epoll_wait(node, poller: c_int, events: usize, count: c_int, timeout: c_int) -> c_int {
@@ -155,6 +188,11 @@ intercept! {
 fn refuse_sleep(node: &Node) -> Option<c_int> {
     forbid(node, "lets the thread sleep", "use `next_tick`, or `whitewater::task::sleep`");
     node.clock.skip_a_day(); // `recv_timeout` tries again until its deadline has passed
+    Some(-1)
+}
+
+fn refuse_usage(node: &Node) -> Option<c_int> {
+    forbid(node, "measures the real process", "use `Instant`");
     Some(-1)
 }
 

@@ -3,7 +3,7 @@
 //! The option `kind` chooses the server, and the step `do NAME` its deed. A probe asserts what it
 //! can see itself, and prints the rest to standard error.
 
-#![forbid(unsafe_code)]
+#![deny(unsafe_code)]
 
 mod channels;
 mod mistakes;

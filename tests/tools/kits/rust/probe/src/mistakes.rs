@@ -24,6 +24,8 @@ pub const DEEDS: &[Deed] = &[
     ("sleep", poll_forever),
     ("timeout", wait_for_message),
     ("park", park),
+    ("usleep", sleep_in_c),
+    ("rusage", measure_cpu),
     ("process", start_process),
     ("socket", listen),
     ("endless-actions", || repeat(|| whitewater::take_snapshot(1))),
@@ -86,6 +88,20 @@ fn wait_for_message() {
 
 fn park() {
     thread::park_timeout(Duration::from_millis(1));
+}
+
+#[allow(unsafe_code)]
+unsafe extern "C" {
+    safe fn usleep(microseconds: u32) -> i32;
+    safe fn getrusage(who: i32, usage: &mut [i64; 18]) -> i32;
+}
+
+fn sleep_in_c() {
+    usleep(1);
+}
+
+fn measure_cpu() {
+    getrusage(0, &mut [0; 18]);
 }
 
 fn start_process() {

@@ -3,7 +3,9 @@
 use std::cell::{Cell, OnceCell};
 use std::collections::HashSet;
 use std::fmt::Debug;
+use std::fs::File;
 use std::future::ready;
+use std::io::Read;
 use std::sync::Mutex;
 use std::time::{Instant, SystemTime};
 
@@ -19,6 +21,7 @@ pub const DEEDS: &[Deed] = &[
     ("count", || note("count", (COUNT.replace(COUNT.get() + 1), leave_a_mark()))),
     ("hook", || std::panic::set_hook(Box::new(|_| {}))),
     ("talk", talk),
+    ("c-clocks", read_clocks_of_c),
     ("observe-same", || observe(b"same")),
     ("observe-id", || observe(start().id.to_string().as_bytes())),
     ("save-synced", || Save::new().key("synced", "yes").sync()),
@@ -75,10 +78,31 @@ fn draw() {
     note("hash", (0..20).collect::<HashSet<_>>());
     note("instant", Instant::now());
     note("system-time", SystemTime::now());
+    note("device", read_device());
     note("process-id", std::process::id());
     note("tokio-select", flip(async || tokio::select! { a = ready(0) => a, b = ready(1) => b }));
     note("tokio-watch", order_of_watchers());
     note("futures-select", flip(select_of_futures));
+}
+
+fn read_device() -> [u8; 8] {
+    let mut bytes = [0; 8];
+    File::open("/dev/urandom").unwrap().read_exact(&mut bytes).unwrap();
+    bytes
+}
+
+fn read_clocks_of_c() {
+    #[allow(unsafe_code)]
+    unsafe extern "C" {
+        safe fn gettimeofday(time: &mut [i64; 2], zone: usize) -> i32;
+        safe fn timespec_get(time: &mut [i64; 2], base: i32) -> i32;
+        safe fn time(copy: Option<&mut i64>) -> i64;
+        safe fn clock() -> i64;
+    }
+    let (mut day, mut exact, mut copy) = ([0; 2], [0; 2], 0);
+    assert_eq!((gettimeofday(&mut day, 0), timespec_get(&mut exact, 1)), (0, 1));
+    assert_eq!((time(Some(&mut copy)), day[1]), (copy, exact[1] / 1000));
+    note("seconds", [day[0], exact[0], time(None), clock() / 1_000_000]);
 }
 
 async fn select_of_futures() -> u64 {
