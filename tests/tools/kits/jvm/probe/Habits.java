@@ -1,7 +1,9 @@
 package probe;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.ref.Cleaner;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -93,6 +95,35 @@ final class Habits {
           host.log("saw " + Calendar.getInstance().toInstant());
           host.log("saw " + host.clock().instant());
         });
+  }
+
+  static void uptimes(Host host) {
+    host.after(
+        Duration.ofMillis(100),
+        () -> {
+          var jvm = ManagementFactory.getRuntimeMXBean();
+          var threads = ManagementFactory.getThreadMXBean();
+          var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+          host.log("saw " + jvm.getUptime());
+          host.log("saw " + (host.clock().millis() - jvm.getStartTime()));
+          host.log("saw " + threads.getCurrentThreadCpuTime() / 1_000_000);
+          host.log("saw " + threads.getCurrentThreadUserTime() / 1_000_000);
+          host.log("saw " + system.getProcessCpuTime() / 1_000_000);
+        });
+  }
+
+  /** Collects so often that the thread of the Cleaner would have time for the first action. */
+  static void cleans(Host host) {
+    var cleaner = Cleaner.create();
+    var cleaned = new StringBuffer();
+    cleaner.register(new Object(), () -> cleaned.append("collected"));
+    var cleanable = cleaner.register(host, () -> cleaned.append("closed"));
+    for (int i = 0; i < 10; i++) {
+      System.gc();
+    }
+    cleanable.clean();
+    cleanable.clean();
+    host.log("saw " + cleaned);
   }
 
   /** Has the instructions of varying length before a call that the agent must find. */

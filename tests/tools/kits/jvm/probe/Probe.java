@@ -7,7 +7,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 import whitewater.Host;
 import whitewater.Message;
 import whitewater.Raft;
@@ -25,6 +27,10 @@ public final class Probe implements Server {
       case "virtual" -> Thread.startVirtualThread(() -> {}).join();
       case "pool" -> CompletableFuture.runAsync(() -> {}).join();
       case "closed" -> sleepInClosedPool();
+      case "logs" -> {
+        Logger.getLogger("probe").info("starting");
+        LoggerFactory.getLogger("probe").info("starting");
+      }
       default -> {}
     }
     Raft raft = Raft.named("probe", "1").handles(thrown -> "intended".equals(thrown.getMessage()));

@@ -20,6 +20,7 @@ final class Sandbox implements Hooks.Simulation {
   private final Guard guard;
   private final SplittableRandom random;
   private final int processId;
+  private final long startNanos;
   private boolean warnsOfClock;
 
   Sandbox(Host host, Guard guard, Settings settings, long seed) {
@@ -27,6 +28,7 @@ final class Sandbox implements Hooks.Simulation {
     this.guard = guard;
     random = new SplittableRandom(host.random().nextLong());
     processId = Hooks.LOWEST_PROCESS_ID + Math.floorMod(seed, 1_000_000);
+    startNanos = host.nanoTime();
     warnsOfClock = !settings.readsSystemClock;
   }
 
@@ -42,6 +44,11 @@ final class Sandbox implements Hooks.Simulation {
       guard.note(new Frame('C').put(Stack.caller() + problem + remedy));
     }
     return host.nanoTime();
+  }
+
+  @Override
+  public long startNanos() {
+    return Stack.initializer().isPresent() ? Hooks.EPOCH_NANOS : startNanos;
   }
 
   @Override

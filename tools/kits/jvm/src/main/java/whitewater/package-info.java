@@ -56,7 +56,9 @@
  *   <li>An exception in a later stage of a future, such as {@code thenApply}, goes unnoticed.
  *   <li>A {@code ThreadLocal}, a static {@code Random} with a seed, and a static {@code
  *       SplittableRandom} survive from run to run, so runs may not repeat.
- *   <li>The times of {@code ManagementFactory} are real, and so is the thread of a {@code Cleaner}.
+ *   <li>The uptime and CPU times in {@code ManagementFactory}'s beans are simulated. Load, memory,
+ *       the collector's statistics, and the uptime in an {@code MBeanServer} are real.
+ *   <li>Finalizers never run, and a {@code Cleaner}'s action runs only if you call {@code clean}.
  *   <li>All identity hashes are equal, so a large map is slow if its keys lack a {@code hashCode}.
  *   <li>The heap has 640 MB, unless you pass {@code -Xmx} to {@code java}.
  *   <li>The trace gets log lines from the level {@code info} on. A flag such as {@code

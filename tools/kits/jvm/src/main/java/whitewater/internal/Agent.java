@@ -56,6 +56,13 @@ public final class Agent implements ClassFileTransformer {
         "time/Clock$SystemClock",
         "time/Clock$SystemInstantSource");
     inJdk("jdk/internal/misc/VM.getNanoTimeAdjustment(J)", "nanosSince", "time/Clock");
+    everywhere("java/lang/management/RuntimeMXBean.getStartTime()", "startTime");
+    everywhere("java/lang/management/RuntimeMXBean.getUptime()", "uptime");
+    String system = "com/sun/management/internal/OperatingSystemImpl";
+    inJdk(system.concat(".getProcessCpuTime0()"), "cpuTimeOfProcess", system);
+    String threads = "sun/management/ThreadImpl";
+    inJdk(threads.concat(".getThreadTotalCpuTime0(J)"), "cpuTime", threads);
+    inJdk(threads.concat(".getThreadUserCpuTime0(J)"), "cpuTime", threads);
   }
 
   /**
@@ -92,6 +99,7 @@ public final class Agent implements ClassFileTransformer {
     String asks = "java/lang/Thread.currentThread()";
     inJdk(asks, "blockingThread", "lang/Object", "util/concurrent/locks/LockSupport");
     inJdk(asks, "blockingThread", "nio/channels/spi/AbstractSelector");
+    everywhere("java/lang/ref/Cleaner.register(Ljava/lang/Object;Ljava/lang/Runnable;)", "cleanup");
   }
 
   /** Redirects a member in all libraries, and in these classes of the JDK. */
@@ -103,8 +111,7 @@ public final class Agent implements ClassFileTransformer {
   /** Redirects a member only in these classes of the JDK. Their names leave out "java/". */
   private void inJdk(String member, String hook, String... classes) {
     for (String type : classes) {
-      String name =
-          type.startsWith("sun/") || type.startsWith("jdk/") ? type : "java/".concat(type);
+      String name = type.contains("sun/") || type.startsWith("jdk/") ? type : "java/".concat(type);
       inJdk.putIfAbsent(name, new HashMap<>());
       inJdk.get(name).put(member, hooks.get(hook));
     }

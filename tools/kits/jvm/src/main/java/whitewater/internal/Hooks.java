@@ -1,5 +1,6 @@
 package whitewater.internal;
 
+import java.lang.ref.Cleaner;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -38,6 +40,9 @@ public final class Hooks {
   public interface Simulation {
     /** Returns the nanoseconds since 1970. */
     long nanoTime();
+
+    /** Returns the time of this start, in nanoseconds since 1970. */
+    long startNanos();
 
     /** Returns 64 random bits. */
     long draw();
@@ -102,6 +107,26 @@ public final class Hooks {
    */
   public static long clockOfWaits() {
     return isSimulating() ? ++readingsOfWaits : System.nanoTime();
+  }
+
+  /** Replaces RuntimeMXBean.getStartTime(). */
+  public static long startTime(Object jvm) {
+    return (isSimulating() ? running.startNanos() : EPOCH_NANOS) / 1_000_000;
+  }
+
+  /** Replaces RuntimeMXBean.getUptime(). */
+  public static long uptime(Object jvm) {
+    return currentTimeMillis() - startTime(jvm);
+  }
+
+  /** Replaces the CPU time of the process by its uptime, in nanoseconds. */
+  public static long cpuTimeOfProcess(Object system) {
+    return uptime(null) * 1_000_000;
+  }
+
+  /** Replaces the CPU time of a thread by that of the process. */
+  public static long cpuTime(long thread) {
+    return cpuTimeOfProcess(null);
   }
 
   /** Replaces the process ID in RuntimeMXBean.getName(). */
@@ -170,6 +195,19 @@ public final class Hooks {
     if (isSimulating()) {
       running.created(thrown);
     }
+  }
+
+  /**
+   * Replaces Cleaner.register(), as if the collector never found the object. The action would
+   * otherwise run on a real thread, at a time that no seed decides.
+   */
+  public static Cleaner.Cleanable cleanup(Cleaner cleaner, Object object, Runnable action) {
+    var isClean = new AtomicBoolean();
+    return () -> {
+      if (!isClean.getAndSet(true)) {
+        action.run();
+      }
+    };
   }
 
   /** Replaces the native part of Thread.start(), which also starts the carrier of a virtual one. */

@@ -23,6 +23,7 @@ public final class Launcher {
           // Otherwise, an exception loses its message and stack once its method is compiled.
           "-XX:-OmitStackTraceInFastThrow",
           "-enableassertions",
+          "--finalization=disabled", // finalizers would run on a real thread
           // A job has one processor. This also chooses the serial collector.
           "-XX:ActiveProcessorCount=1",
           // The optimizing compiler would take half of a JVM's first 20 seconds.
