@@ -8,8 +8,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Gets the calls that {@link Agent} has redirected. The JDK's classes call it, so it lives on the
@@ -202,12 +202,8 @@ public final class Hooks {
    * otherwise run on a real thread, at a time that no seed decides.
    */
   public static Cleaner.Cleanable cleanup(Cleaner cleaner, Object object, Runnable action) {
-    var isClean = new AtomicBoolean();
-    return () -> {
-      if (!isClean.getAndSet(true)) {
-        action.run();
-      }
-    };
+    var pending = new AtomicReference<>(action);
+    return () -> pending.getAndSet(() -> {}).run();
   }
 
   /** Replaces the native part of Thread.start(), which also starts the carrier of a virtual one. */
