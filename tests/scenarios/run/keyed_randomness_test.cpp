@@ -54,11 +54,13 @@ std::map<MessageKey, bool> fates(const sim::Trace& trace) {
     return lost;
 }
 
-// Returns the request of each operation by its ID.
+// Returns the request of each operation by its ID. Leaves out those of the liveness phase, which
+// numbers its requests to each member in the order in which it needs them.
 std::map<std::uint64_t, std::string> operations(const sim::Trace& trace) {
     std::map<std::uint64_t, std::string> asked;
     for (const sim::Trace::TextOf& text : trace.texts) {
         const sim::Record& record = trace.records[text.seq - 1];
+        if (text.text.find(" closing") != std::string::npos) continue;
         if (record.kind == static_cast<sim::Kind>(kv::TraceKind::invoke))
             asked[record.op.value] = text.text.substr(0, text.text.find(' ', 4));
     }

@@ -146,7 +146,7 @@ TEST(StepRunner, ANameIsBoundAgainInEachRoundAndKeepsItsLastMeaning) {
         "    expect old is follower\n"
         "crash old\n");
     EXPECT_EQ(result.verdict, Verdict::passed) << complaint(result);
-    EXPECT_EQ(result.figures.operations, 7U);  // including two in the liveness phase
+    EXPECT_EQ(result.figures.operations, 15U);  // including ten in the liveness phase
 }
 
 TEST(StepRunner, EachRoundHasItsOwnRandomChoices) {
