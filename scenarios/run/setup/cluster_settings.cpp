@@ -132,8 +132,8 @@ std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     if (kind == pre_vote_reply)
         return {static_cast<std::uint8_t>(raft::MessageKind::pre_vote_reply)};
     if (kind == other) return {static_cast<std::uint8_t>(raft::MessageKind::other)};
-    // In the order of raft::MessageKind. The remaining words count pre-votes as votes, and don't
-    // count the other messages of a guest.
+    // In the order of raft::MessageKind. The remaining words count pre-votes as votes, and only
+    // `any` counts the other messages of a guest.
     constexpr std::array counted_as = {request_vote,
                                        request_vote_reply,
                                        request_vote,
@@ -151,8 +151,7 @@ std::vector<std::uint8_t> kinds_of(MessageKind kind) {
     static_assert(counted_as.size() == raft::message_kind_count);
     std::vector<std::uint8_t> numbers;
     for (std::uint8_t number = 0; number < raft::message_kind_count; ++number)
-        if (counted_as[number] != any && (kind == any || kind == counted_as[number]))
-            numbers.push_back(number);
+        if (kind == any || kind == counted_as[number]) numbers.push_back(number);
     return numbers;
 }
 
