@@ -90,8 +90,11 @@ void Checkers::quorum_recount_of_acknowledgements(const ObservedServer& s, Entry
     if (is_majority(holders, members)) return;
     // n1 commits an entry that needs the copy of n2, but no acknowledgement has ever had an index.
     // They all look like replies to heartbeats, so persisted_before_sent can't see an early one.
+    // With only two voters, the entry doesn't need that copy, so the commit proves nothing.
+    const NodeSet leader = NodeSet::of(s.self);
     if (!has_acked_entry_ && entry.index > first_entries_.index &&
-        !quorums_.is_declared_enough(NodeSet::of(s.self), members))
+        !quorums_.is_declared_enough(leader, members) &&
+        !quorums_.meets_every_election(leader, members))
         findings().skip_without(Evidence::ack_indexes);
     facts.add({{FindingFact::declared_quorum, quorums_.is_declared_enough(holders, members)},
                {FindingFact::members_in_flux,
