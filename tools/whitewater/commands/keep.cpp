@@ -1,8 +1,4 @@
 // whitewater keep: saves a failure in the project, so that each test tries it again.
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <cctype>
 #include <filesystem>
@@ -10,6 +6,7 @@
 #include "scenarios/triage/project/kept_failure.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/campaign/options/simulation_options.hpp"
+#include "tools/whitewater/campaign/versions/project_build.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -86,11 +83,8 @@ int keep_command(const std::vector<std::string>& words) {
     if (!project) return report_errors(project.errors());
 
     // Without a lock, a second command at the same time would replace the entry of the first.
-    // The lock is on the folder, because writing whitewater.toml replaces that file.
-    const int lock = ::open(project.value().path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
-    ::flock(lock, LOCK_EX);
+    const ProjectLock lock(project.value());
     const std::vector<Diagnostic> errors = keep_each(parsed);
-    ::close(lock);
     if (is_interrupted()) return exit_code(scenarios::Verdict::interrupted);
     return errors.empty() ? 0 : report_errors(errors);
 }

@@ -5,6 +5,7 @@
 
 #include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/campaign/runs/situations.hpp"
+#include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
@@ -79,11 +80,25 @@ OutputFile page_of_merge(const Parsed& parsed) {
     return {"--html", "whitewater-out/index.html", FileKind::campaign_page, NameSource::derived};
 }
 
+// Shards that refuse to resume after a commit leave the results of the previous one. The Raft of a
+// project's search ends with the hash of its sources, such as "-5f0c21ab".
+bool is_out_of_date(const Plan& plan) {
+    const Result<scenarios::Project> project = project_here();
+    if (!project) return false;
+    const std::string sources = hash_of_tracked_files(project.value().path_of("."));
+    const bool has_sources = plan.raft.rfind('-') + sources.size() == plan.raft.size();
+    return !sources.empty() && has_sources && !plan.raft.ends_with(sources);
+}
+
 // Checks that the shards belong together, prints one report for them, and returns the exit code.
 // Also writes their page. REQUIRES: there is at least one folder.
 int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) {
     const Result<Plan> first = CampaignFolder(folders.front()).read_plan();
     if (!first) return report_errors(first.errors());
+    if (is_out_of_date(first.value()))
+        return report_errors({about(folders.front(),
+                                    "this search tested other sources than the project has; repeat "
+                                    "it, or merge outside the project")});
     // `source` keeps a reference to `current_shard`, which the loop below sets before it reads a
     // shard's results. It gets no runs, because `merge` simulates nothing.
     std::string current_shard;

@@ -1,4 +1,5 @@
 """The adapter as a program: it prepares Python, loads the user's file, and answers Whitewater."""
+import filecmp
 import gc
 import os
 import runpy
@@ -31,6 +32,7 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
         restart([main["__spec__"].name if main["__spec__"] else sys.argv[0], *sys.argv[1:]])
     hello = encode_hello(checked.instance("the second argument of serve()", raft, Raft))
     check_methods(adapter, raft)
+    refuse_stale_modules()
     gc.disable()  # a finalizer of one server must not run while another one does
     gc.freeze()
     while True:
@@ -44,6 +46,20 @@ def serve(adapter: type[Server], raft: Raft) -> NoReturn:
                 serve_run(adapter, raft, fields)
             except BaseException as error:  # asyncio lets SystemExit through
                 crash(error)
+
+
+def refuse_stale_modules() -> None:
+    """Ends the program if an installed module differs from the project's, as it does after
+    `pip install .` and an edit. The test would run old code.
+    """
+    folders = [".", *(entry.name for entry in os.scandir() if entry.is_dir())]
+    for module in list(sys.modules.values()):
+        installed = str(getattr(module, "__dict__", {}).get("__file__"))
+        name = installed.partition("-packages/")[2]
+        for folder in folders if name.endswith(".py") else []:
+            source = os.path.join(folder, name)
+            if os.path.isfile(source) and not filecmp.cmp(source, installed, shallow=False):
+                mistake(f"this differs from {source}; put {folder} first in PYTHONPATH", installed)
 
 
 def answer_question(raft: Raft, letter: bytes, fields: Fields) -> None:

@@ -26,25 +26,10 @@ using scenarios::Project;
 
 namespace {
 
+int holders_of_lock = 0;
+
 constexpr std::string_view start_of_elf = "\177ELF";
 constexpr std::string_view start_of_jar = "PK\3\4";
-
-// Locks the folder itself, because the shards of a search may not share a cache.
-class FolderLock {
-  public:
-    explicit FolderLock(const fs::path& folder)
-        : descriptor_(::open(folder.c_str(), O_RDONLY | O_CLOEXEC)) {
-        if (::flock(descriptor_, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return;
-        print_err("waiting for another build of this project\n");
-        ::flock(descriptor_, LOCK_EX);
-    }
-    ~FolderLock() { ::close(descriptor_); }
-    FolderLock(const FolderLock&) = delete;
-    FolderLock& operator=(const FolderLock&) = delete;
-
-  private:
-    int descriptor_;
-};
 
 // Returns the shared object that the project names, or the compiled files of the project that its
 // command names.
@@ -128,9 +113,23 @@ void use_own_copy_of(const fs::path& file) {
 
 }  // namespace
 
+// The lock is on the folder, because `keep` replaces whitewater.toml, and the shards of a search
+// may not share a cache.
+ProjectLock::ProjectLock(const Project& project) {
+    if (holders_of_lock++ > 0) return;
+    folder_ = ::open(project.path_of(".").c_str(), O_RDONLY | O_CLOEXEC);
+    if (::flock(folder_, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return;
+    print_err("waiting for another command in this project\n");
+    ::flock(folder_, LOCK_EX);
+}
+
+ProjectLock::~ProjectLock() {
+    if (--holders_of_lock == 0) ::close(folder_);
+}
+
 std::optional<Diagnostic> build_project(const Project& project) {
     if (!project.build) return std::nullopt;
-    const FolderLock lock(project.path_of("."));
+    const ProjectLock lock(project);
     std::map<fs::path, std::uint64_t> before;
     for (const fs::path& file : adapter_files_of(project))
         before[file] = hash_of_name_and_time(file);

@@ -7,6 +7,18 @@
 
 namespace whitewater::tools {
 
+// Keeps other commands from building or changing the project. One command may hold several.
+class ProjectLock {
+  public:
+    explicit ProjectLock(const scenarios::Project& project);
+    ~ProjectLock();
+    ProjectLock(const ProjectLock&) = delete;
+    ProjectLock& operator=(const ProjectLock&) = delete;
+
+  private:
+    int folder_ = -1;
+};
+
 // Runs the `build`, if there is one, while no other command builds this project. Fails unless it
 // accounts for the adapter that the project names. From then on, this command runs its own copy of
 // that adapter, so later builds can't disturb it.

@@ -93,17 +93,6 @@ bool names_saved_run(const Parsed& parsed) {
     return bytes && is_trace(bytes.value());
 }
 
-// Returns a text that changes with any file that git tracks in the folder, or "" without git. Of
-// the untracked files, which include our own output, only Python's count.
-std::string hash_of_tracked_files(const std::filesystem::path& folder) {
-    std::uint64_t hash = 0;
-    for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
-        for (const std::string& name : git_list(folder, files))
-            if (const Result<Bytes> content = read_file(folder / name))
-                hash ^= hash_text(as_text(content.value()), hash_text(name));
-    return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
-}
-
 // Returns the mistakes if an output would replace the project's file or its Raft.
 std::vector<Diagnostic> errors_in_outputs_beside(const Project& project, const Parsed& parsed) {
     const std::vector<std::string> inputs{project.file, raft_of(project).file};
@@ -133,6 +122,19 @@ std::optional<Diagnostic> scenario_of_other_project(const Parsed& parsed) {
     return std::nullopt;
 }
 
+// The search for a project ends at a submodule, in which the user hardly means our own Raft.
+std::optional<Diagnostic> project_around_repository(const Parsed& parsed) {
+    if (plants_bug(parsed) || names_saved_run(parsed)) return std::nullopt;
+    std::error_code ignored;
+    for (auto folder = std::filesystem::current_path(); folder.has_relative_path();
+         folder = folder.parent_path())
+        if (std::filesystem::exists(folder / scenarios::project_file, ignored))
+            return about(folder,
+                         "run the command in this project, or pass --no-project to test "
+                         "Whitewater's own Raft");
+    return std::nullopt;
+}
+
 }  // namespace
 
 void add_project_options(boost::program_options::options_description& options) {
@@ -154,6 +156,7 @@ std::vector<Diagnostic> read_options_and_project(const Parsed& parsed, Simulatio
         return read_simulation_options(parsed, options);
     if (!insists && !scenarios::find_project()) {
         if (const auto error = scenario_of_other_project(parsed)) return {*error};
+        if (const auto error = project_around_repository(parsed)) return {*error};
         return read_simulation_options(parsed, options);
     }
     const Result<Project> found = project_here();
@@ -251,7 +254,8 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
         return;
     }
     const scenarios::RaftSource& source = options.guest->source();
-    if (is_by_project && !source.command.empty())
+    // The adapter's hash covers neither the modules nor the shared libraries that it loads.
+    if (is_by_project)
         options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
     // `cargo test` names a copy of the project's Raft, which may not last. is_raft_of() lets any
     // version pass for a missing one, but a seed needs the very version.
@@ -264,6 +268,16 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     else
         options.raft_option = " " + raft_words(source);
     for (const std::string& flag : options.terms.flags()) options.raft_option += " " + flag;
+}
+
+// Of the untracked files, which include our own output, only Python's count.
+std::string hash_of_tracked_files(const std::filesystem::path& folder) {
+    std::uint64_t hash = 0;
+    for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
+        for (const std::string& name : git_list(folder, files))
+            if (const Result<Bytes> content = read_file(folder / name))
+                hash ^= hash_text(as_text(content.value()), hash_text(name));
+    return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
 }
 
 // names_library() rules out a shared object whose file name only begins with '@'.

@@ -42,6 +42,9 @@ std::optional<int> choose_raft(const Parsed& parsed, SimulationOptions& options,
 // Notes in `options` how a printed command selects the Raft that they have.
 void note_chosen_raft(const Parsed& parsed, SimulationOptions& options);
 
+// Returns a text that changes with any file that git tracks in the folder, or "" without git.
+std::string hash_of_tracked_files(const std::filesystem::path& folder);
+
 // Returns true if the Raft is a release of a bundled library. Anybody's folder may name one.
 bool is_bundled_release(const scenarios::RaftSource& raft);
 // Returns true if the bytes are a trace, and no scenario.
