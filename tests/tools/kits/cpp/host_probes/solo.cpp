@@ -50,7 +50,7 @@ class Solo : public ww::Server {
         status_.next_tick = host.now() + start.election_timeout_min;
         if (is_chosen("bootstrap")) require_first_entry();
         if (is_chosen("save")) host_.save({++status_.term});
-        if (is_chosen("save_lower")) host_.save({--status_.term});
+        if (is_chosen("save_lower") && status_.term > 0) host_.save({--status_.term});
         if (is_chosen("begin_save")) new_term_save_ = host_.begin_save({status_.term + 1});
         if (is_chosen("thread_saves")) std::thread([this] { save_term_slowly(); }).detach();
         if (is_chosen("replay")) commit(log_.size());

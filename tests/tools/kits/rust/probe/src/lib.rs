@@ -14,7 +14,7 @@ mod tasks;
 
 use std::time::{Duration, Instant};
 
-use whitewater::{Async, Event, Raft, Server, Start, Status, Supports, Switch};
+use whitewater::{Async, Event, Raft, Role, Server, Start, Status, Supports, Switch};
 
 /// A name for `do`, and its function.
 type Deed = (&'static str, fn());
@@ -23,6 +23,10 @@ const DEEDS: [&[Deed]; 4] = [channels::DEEDS, mistakes::DEEDS, process::DEEDS, t
 
 fn perform(name: &str) {
     DEEDS.concat().iter().find(|deed| deed.0 == name).expect("it is declared").1();
+}
+
+fn follower(next_tick: Option<Instant>) -> Status {
+    Status { role: Role::Follower, next_tick, ..Status::default() }
 }
 
 enum Probe {
@@ -71,9 +75,7 @@ impl Server for Probe {
     fn status(&self) -> Status {
         match self {
             // A run without any timer would count as vacuous.
-            Self::Steps => {
-                Status { next_tick: Some(Instant::now() + 100 * tasks::MS), ..Status::default() }
-            }
+            Self::Steps => follower(Some(Instant::now() + 100 * tasks::MS)),
             Self::Tasks(tasks) => tasks.status(),
             Self::Storage(storage) => storage.status(),
             Self::Tokio(driver) => driver.status(),

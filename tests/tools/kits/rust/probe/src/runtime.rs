@@ -35,7 +35,7 @@ impl Driver {
 
     /// Asks for a tick each millisecond, because tokio doesn't tell when its next timer is due.
     pub fn status(&self) -> Status {
-        Status { next_tick: Some(Instant::now() + MS), ..Status::default() }
+        crate::follower(Some(Instant::now() + MS))
     }
 }
 

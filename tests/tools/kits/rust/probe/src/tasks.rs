@@ -54,7 +54,7 @@ impl AsyncServer for Tasks {
     }
 
     fn status(&self) -> Status {
-        Status::default()
+        crate::follower(None)
     }
 }
 
