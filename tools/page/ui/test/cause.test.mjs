@@ -52,7 +52,7 @@ test('with seven servers, no label overlaps, no configuration is cut off, and he
   const { page, close } = await open(chrome, seven, { width: 1366, height: 768, hash: allPanels });
   const { routine, loud } = await page.evaluate(() => {
     const { app } = window.whitewater;
-    app.model.goTo(app.model.run.seqAt(1.1e6));
+    app.model.goTo(app.model.run.seqAt(0.9e6));
     app.model.flush();
     const counts = { routine: 0, loud: 0 };
     const pen = CanvasRenderingContext2D.prototype;

@@ -94,10 +94,11 @@ test('Investigate counts in the configuration of the server', async (t) => {
   t.after(() => chromium.close());
   const file = pageAround(joint.bytes, 'membership');
   const election = electionsOf(joint.run)[1];
+  const lastWrite = [...joint.run.kinds.of('result')].filter((seq) => joint.run.label(seq) !== 'refused').at(-2);
   for (const [hash, words] of [
     [`e=${election}&tab=event`, /Votes: . of 3 old and . of 3 new, a majority is 2 old and 2 new/],
     [`e=${election}&tab=node`, /Configuration, joint.*n1 n2 n3 -> n4 n5 n6/],
-    [`e=${joint.run.kinds.of('result').at(-2)}&tab=event`, /not a voter.* of 3 voters had it/], // the last write
+    [`e=${lastWrite}&tab=event`, /not a voter.* of 3 voters had it/],
   ]) {
     const { page, problems, close } = await open(chromium, file, { hash });
     assert.match((await page.locator('[role=tabpanel]').allTextContents()).join(), words);
