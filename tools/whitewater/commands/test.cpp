@@ -106,7 +106,8 @@ int test_command(const std::vector<std::string>& words) {
         .about =
             "Builds and tests the Raft that whitewater.toml names. It replays the kept failures, "
             "runs the project's scenarios, and then fuzzes with random ones. Failures are listed "
-            "as new, known, or gone, and only new ones fail the test. With a base, a failure is "
+            "as new, known, or gone. New ones fail the test, as do known ones that are provably "
+            "fixed. With a base, a failure is "
             "new only if your change introduced it; otherwise it is pre-existing or inconclusive. "
             "If you name a FILE, it replaces the project's scenarios and the search.\n",
         .needs_file = false};

@@ -11,12 +11,12 @@ namespace whitewater::tools {
 namespace fs = std::filesystem;
 
 bool is_in_folder_of_tools(const fs::path& file, const fs::path& top) {
-    // libtool keeps its results in .libs, whereas no tool has a library at the top of its folder.
+    // A library in .libs or .local/lib is more likely the project's own than that of a tool.
     const bool is_library = has_any(file.filename().string() + ".", {".a.", ".o.", ".so."});
     std::error_code ignored;
-    for (fs::path folder = is_library ? file.parent_path().parent_path() : file.parent_path();
-         folder != top && is_within(folder, top); folder = folder.parent_path())
-        if (folder.filename().native().starts_with('.') ||
+    for (fs::path folder = file.parent_path(); folder != top && is_within(folder, top);
+         folder = folder.parent_path())
+        if ((folder.filename().native().starts_with('.') && !is_library) ||
             fs::exists(folder / "pyvenv.cfg", ignored) ||
             fs::exists(folder / "conda-meta", ignored))
             return true;

@@ -196,7 +196,8 @@ class BaseOpener {
             if (!altered.contains(file)) return std::string();
             return fmt::format(
                 "{} would use {}, which belongs to the change; make all paths into the project "
-                "relative, also in links and in the environment, and keep tools in a hidden folder",
+                "relative, also in links and in the environment, and keep tools and caches outside "
+                "it",
                 noun, file.string());
         };
     }

@@ -6,6 +6,8 @@
 #include <sys/file.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
 #include <map>
 #include <vector>
@@ -18,6 +20,7 @@
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/folders.hpp"
 #include "tools/whitewater/support/output/print.hpp"
+#include "tools/whitewater/support/shell.hpp"
 
 namespace whitewater::tools {
 
@@ -29,10 +32,10 @@ namespace {
 int holders_of_lock = 0;
 
 constexpr std::string_view start_of_elf = "\177ELF";
-constexpr std::string_view start_of_jar = "PK\3\4";
+constexpr const char* ending_of_old_adapter = ".whitewater-old";
 
-// Returns the shared object that the project names, or the compiled files of the project that its
-// command names.
+// Returns the shared object that the project names, or the project's compiled programs that
+// its command runs.
 std::vector<fs::path> adapter_files_of(const Project& project) {
     if (const std::string file = raft_of(project).file; !file.empty())
         return names_library(file) ? std::vector<fs::path>() : std::vector<fs::path>{file};
@@ -40,7 +43,9 @@ std::vector<fs::path> adapter_files_of(const Project& project) {
     std::vector<fs::path> files;
     for (const fs::path& file : files_named_by(project.command.text, project.path_of("."))) {
         const Result<Bytes> start = read_file(file, start_of_elf.size());
-        if (start && starts_with_any(as_text(start.value()), {start_of_elf, start_of_jar}) &&
+        const bool is_main_jar = project.command.text.contains(
+            "-jar " + file.lexically_relative(project.path_of(".")).string());
+        if (start && (is_main_jar || as_text(start.value()).starts_with(start_of_elf)) &&
             is_within(fs::canonical(file), top) && !is_in_folder_of_tools(fs::canonical(file), top))
             files.push_back(file);
     }
@@ -53,12 +58,31 @@ std::uint64_t hash_of_name_and_time(const fs::path& file) {
     return hash_text(fmt::format("{} {}", fs::absolute(file).string(), time));
 }
 
-// Returns a hash that changes with each file that may decide what the build writes.
-std::uint64_t hash_of_recipe(const Project& project) {
+// Returns false for the reports and logs that people write into a project between two commands.
+bool may_be_source(std::string_view name) {
+    constexpr std::array endings{".html", ".json",     ".jsonl", ".lock", ".log",
+                                 ".md",   ".scenario", ".trace", ".txt",  ".xml"};
+    const auto ends_name = [name](const char* ending) { return name.ends_with(ending); };
+    return name.substr(name.rfind('/') + 1).contains('.') &&
+           std::none_of(endings.begin(), endings.end(), ends_name);
+}
+
+// Returns a hash that changes with the build script, and with each source of the repository.
+std::uint64_t hash_of_sources_of(const Project& project) {
+    const fs::path folder = project.path_of(".");
+    // git lists "H MODE HASH 0", a tab, and the name for each file of its index. It repeats that
+    // with a C if the file is edited, and has "? NAME" for a new one.
+    std::vector<std::string> lines =
+        git_list(folder, "ls-files -z -t -s -m -o --exclude-standard :/");
+    if (lines.empty())
+        for (const auto& [name, file] : files_of({folder})) lines.push_back("? " + name.string());
     std::uint64_t hash = hash_text(project.build.text);
-    for (const auto& [name, file] : files_of({project.path_of(".")}))
-        if (!has_any(name.native(), {"whitewater-out/", ".scenario", ".trace", ".html", ".md"}))
-            hash += hash_of_name_and_time(file);
+    for (const std::string& line : lines) {
+        const std::string_view name =
+            std::string_view(line).substr(line[0] == '?' ? 2 : line.find('\t') + 1);
+        if (may_be_source(name))
+            hash += line[0] == 'H' ? hash_text(line) : hash_of_name_and_time(folder / name);
+    }
     return hash;
 }
 
@@ -71,22 +95,20 @@ std::optional<Diagnostic> run_build_of(const Project& project) {
 // A build that leaves the adapter alone may have found it up to date, or may write another file by
 // now. Only building without the adapter tells those apart.
 std::optional<Diagnostic> confirm_build_of(const fs::path& file, const Project& project) {
-    const fs::path aside = file.string() + ".whitewater-old";
+    const fs::path aside = file.string() + ending_of_old_adapter;
     std::error_code problem;
     fs::rename(file, aside, problem);
     if (problem)
         return about(file, "cannot tell whether `build` writes this: " + problem.message());
     std::optional<Diagnostic> error = run_build_of(project);
-    if (fs::exists(file)) {
-        fs::remove(aside, problem);
-        return error;
-    }
+    if (fs::exists(file)) return error;
     fs::rename(aside, file, problem);
     return error.value_or(
         (project.raft ? project.raft : project.command)
-            .mistake(fmt::format("`build` doesn't write {}, so that may be out of date; name the "
-                                 "file that it writes",
-                                 file.string())));
+            .mistake(fmt::format(
+                "`build` doesn't write {} if it is missing, so it may be out of date; name the "
+                "file that it writes",
+                file.string())));
 }
 
 // Leaves an adapter in its place if it finds libraries beside itself, or if the cache is read-only.
@@ -135,17 +157,21 @@ std::optional<Diagnostic> build_project(const Project& project) {
         before[file] = hash_of_name_and_time(file);
     print_err_lines(project.build.text + "\n");
     if (auto error = run_build_of(project)) return error;
-    // The cache notes each adapter that a recipe has written, so a build with nothing to do needs
-    // no confirmation.
+    // The cache notes the sources from which it has seen an adapter built, so a build with nothing
+    // to do needs no confirmation.
     const BuildCache cache;
     for (const fs::path& file : adapter_files_of(project)) {
-        if (std::error_code ignored; !fs::exists(file, ignored)) continue;  // opening it says so
+        std::error_code ignored;
+        if (!fs::exists(file, ignored)) continue;  // opening it says so
         const std::uint64_t key = hash_text(fs::absolute(file).native());
-        const auto state = [&] { return hash_of_recipe(project) + hash_of_name_and_time(file); };
+        const auto state = [&] {
+            return hash_of_sources_of(project) + hash_of_name_and_time(file);
+        };
         const bool is_written = before[file] != hash_of_name_and_time(file);
         const bool is_noted = !is_written && cache.noted_result(key) == state();
         if (!is_written && !is_noted)
             if (auto error = confirm_build_of(file, project)) return error;
+        fs::remove(file.string() + ending_of_old_adapter, ignored);  // a kill may have left it, too
         use_own_copy_of(file);
         if (!is_noted) cache.note_result(key, state());
     }

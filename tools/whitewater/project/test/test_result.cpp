@@ -167,7 +167,7 @@ void conclude_test(const TestPlan& plan, Digest& digest) {
             failure.finding.verdict != scenarios::Verdict::usage)
             step = next_step("fix it, or mark it as known",
                              "whitewater keep " + shell_word(failure.folder) + " --known 'why'");
-        if (failure.status == Status::gone)
+        if (failure.status == Status::gone && digest.verdict == scenarios::Verdict::passed)
             step = fmt::format(
                 "next, if you have fixed it, remove the [[known]] entry for {}; keep its folder\n",
                 printable(failure.folder));
