@@ -89,7 +89,8 @@ std::string path_in(const seccomp_notif& call) {
 
 // Refuses a forbidden call, so that no cache of a build tool gets a result that depends on it.
 void answer_calls(int listener, const FileWatch::Objection& objection_to) {
-    while (listener >= 0) {
+    if (listener < 0) return;
+    while (true) {
         seccomp_notif call{};
         if (::ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &call) != 0) continue;  // a signal ended it
         seccomp_notif_resp answer{call.id, 0, 0, SECCOMP_USER_NOTIF_FLAG_CONTINUE};

@@ -14,11 +14,11 @@ bool is_in_folder_of_tools(const fs::path& file, const fs::path& top) {
     // A library in .libs or .local/lib is more likely the project's own than that of a tool.
     const bool is_library = has_any(file.filename().string() + ".", {".a.", ".o.", ".so."});
     std::error_code ignored;
-    for (fs::path folder = file.parent_path(); folder != top && is_within(folder, top);
-         folder = folder.parent_path())
-        if ((folder.filename().native().starts_with('.') && !is_library) ||
-            fs::exists(folder / "pyvenv.cfg", ignored) ||
-            fs::exists(folder / "conda-meta", ignored))
+    for (fs::path parent = file.parent_path(); parent != top && is_within(parent, top);
+         parent = parent.parent_path())
+        if ((parent.filename().native().starts_with('.') && !is_library) ||
+            fs::exists(parent / "pyvenv.cfg", ignored) ||
+            fs::exists(parent / "conda-meta", ignored))
             return true;
     return false;
 }
