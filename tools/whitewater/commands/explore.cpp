@@ -88,6 +88,7 @@ std::optional<int> read_scenarios(const Parsed& parsed, ExploreOptions& options,
     Result<std::vector<Scenario>> loaded = load_scenarios(files.value(), options.setup);
     if (!loaded) return report_errors(loaded.errors());
     if (const auto code = choose_raft(parsed, options, loaded.value())) return code;
+    note_sources(parsed, options);
     plan = plan_of(options, loaded.value(), plan);
     if (plan.scenarios.empty() && !plan.left_out.empty()) {
         if (const auto errors = report_file_errors(parsed, {}); !errors.empty())

@@ -254,9 +254,6 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
         return;
     }
     const scenarios::RaftSource& source = options.guest->source();
-    // The adapter's hash covers neither the modules nor the shared libraries that it loads.
-    if (is_by_project)
-        options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
     // `cargo test` names a copy of the project's Raft, which may not last. is_raft_of() lets any
     // version pass for a missing one, but a seed needs the very version.
     const bool is_copy = options.project != nullptr && is_raft_of(*options.project, source) &&
@@ -278,6 +275,12 @@ std::string hash_of_tracked_files(const std::filesystem::path& folder) {
             if (const Result<Bytes> content = read_file(folder / name))
                 hash ^= hash_text(as_text(content.value()), hash_text(name));
     return hash == 0 ? "" : fmt::format("-{:08x}", hash >> 32);
+}
+
+// The adapter's hash covers neither the modules nor the shared libraries that it loads.
+void note_sources(const Parsed& parsed, SimulationOptions& options) {
+    if (options.guest && options.project && uses_raft_of_project(parsed))
+        options.sources_of_program = hash_of_tracked_files(options.project->path_of("."));
 }
 
 // names_library() rules out a shared object whose file name only begins with '@'.

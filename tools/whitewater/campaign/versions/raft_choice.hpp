@@ -44,6 +44,8 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options);
 
 // Returns a text that changes with any file that git tracks in the folder, or "" without git.
 std::string hash_of_tracked_files(const std::filesystem::path& folder);
+// Notes that text for a search of the project's Raft, so that it can't resume with other sources.
+void note_sources(const Parsed& parsed, SimulationOptions& options);
 
 // Returns true if the Raft is a release of a bundled library. Anybody's folder may name one.
 bool is_bundled_release(const scenarios::RaftSource& raft);

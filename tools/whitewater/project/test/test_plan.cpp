@@ -256,6 +256,7 @@ class TestPlanner {
         take_errors_of_build("the old version", errors);
         plan_.options.project = std::make_shared<const Project>(project_);
         note_chosen_raft(parsed_, plan_.options);
+        if (plan_.searches) note_sources(parsed_, plan_.options);
     }
 
     Mistakes open_old_version_of(const scenarios::KeptExample& example) {
