@@ -35,7 +35,7 @@ constexpr Successor successors[] = {
     {"impossible_log.before_snapshot", odd_log, "leader_append_only.removed_own_entries"},
     // The liveness phase used to have one ID for both.
     {"recovery.no_leader", "recovery: had not elected a leader", "recovery.no_leader_in_change"},
-    // Unknown members used to make a single run not applicable.
+    // Stored results have this ID for an adapter that doesn't report its members.
     {"members.unknown", "", "missing_field.members"},
     // These rules notice a bug before the checks that used to.
     {"linearizability.no_order", "", "read_covers_writes.stale_index"},

@@ -107,9 +107,9 @@ int test_command(const std::vector<std::string>& words) {
             "Builds and tests the Raft that whitewater.toml names. It replays the kept failures, "
             "runs the project's scenarios, and then fuzzes with random ones. Failures are listed "
             "as new, known, or gone. New ones fail the test, as do known ones that are provably "
-            "fixed. With a base, a failure is "
-            "new only if your change introduced it; otherwise it is pre-existing or inconclusive. "
-            "If you name a FILE, it replaces the project's scenarios and the search.\n",
+            "fixed. With a base, a failure is new only if your change introduced it; otherwise it "
+            "is pre-existing or inconclusive. If you name a FILE, it replaces the project's "
+            "scenarios and the search.\n",
         .needs_file = false};
     Parsed parsed;
     if (const auto code = parse_words(words, test_options(), help, parsed)) return *code;

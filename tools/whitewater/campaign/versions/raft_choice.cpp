@@ -267,7 +267,7 @@ void note_chosen_raft(const Parsed& parsed, SimulationOptions& options) {
     for (const std::string& flag : options.terms.flags()) options.raft_option += " " + flag;
 }
 
-// Of the untracked files, which include our own output, only Python's count.
+// Skips untracked files, which include our own output, unless they are Python sources.
 std::string hash_of_tracked_files(const std::filesystem::path& folder) {
     std::uint64_t hash = 0;
     for (const char* files : {"ls-files -z", "ls-files -z --others --exclude-standard '*.py'"})
