@@ -6,7 +6,7 @@
   <version>0-SNAPSHOT</version>
 
   <properties>
-    <library.version>4.3.1</library.version>
+    <library.version>4.4.0</library.version>
     <whitewater.kit>../jvm</whitewater.kit>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

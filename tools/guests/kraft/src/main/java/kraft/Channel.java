@@ -3,6 +3,8 @@ package kraft;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -16,7 +18,6 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.raft.KafkaRaftClient;
-import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
@@ -26,13 +27,13 @@ import whitewater.Host;
 import whitewater.Message;
 
 /** Carries requests and responses in Kafka's encoding, each after its API key. */
-final class Channel implements NetworkChannel {
+final class Channel implements Messaging.Network {
   private static final Duration TIMEOUT =
       Duration.ofMillis(QuorumConfig.DEFAULT_QUORUM_REQUEST_TIMEOUT_MS);
 
   private final Host host;
   private int lastCorrelationId;
-  private RaftRequest.Outbound latestRequest;
+  private Future<?> latestResponse = CompletableFuture.completedFuture(null);
 
   Channel(Host host) {
     this.host = host;
@@ -49,23 +50,23 @@ final class Channel implements NetworkChannel {
   }
 
   @Override
-  public void send(RaftRequest.Outbound request) {
-    latestRequest = request;
+  public void call(RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response) {
+    latestResponse = response;
     int to = Addresses.serverAt(request.destination());
     if (to == host.start().id()) { // a lone server asks itself for the leader, and times out
-      host.after(TIMEOUT, () -> complete(request, Optional.empty()));
+      host.after(TIMEOUT, () -> response.complete(responseTo(request, Optional.empty())));
       return;
     }
     ApiMessage body = request.data();
     Message message = Labels.ofRequest(body, encode(body));
-    host.call(to, message, TIMEOUT, reply -> complete(request, reply));
+    host.call(to, message, TIMEOUT, reply -> response.complete(responseTo(request, reply)));
   }
 
   @Override
   public void close() {}
 
   boolean awaitsLatestResponse() {
-    return latestRequest != null && !latestRequest.completion.isDone();
+    return !latestResponse.isDone();
   }
 
   /** Decodes another server's request, and passes it to Kafka's client. */
@@ -85,14 +86,12 @@ final class Channel implements NetworkChannel {
     short version = request.highestSupportedVersion();
     var inbound =
         new RaftRequest.Inbound(Addresses.LISTENER, 0, version, request, host.clock().millis());
-    inbound
-        .completion
+    Messaging.handle(client, inbound)
         .thenAccept(response -> respond.accept(response.data()))
         .exceptionally(thrown -> {
           host.fail(thrown);
           return null;
         });
-    client.handle(inbound);
   }
 
   /** Returns true if the exception arose while {@link #answer} encoded a response. */
@@ -122,17 +121,17 @@ final class Channel implements NetworkChannel {
   }
 
   /**
-   * Completes a request with its reply. A timeout becomes BROKER_NOT_AVAILABLE, because Kafka would
+   * Decodes the reply to a request. A timeout becomes BROKER_NOT_AVAILABLE, because Kafka would
    * close the connection.
    */
-  private static void complete(RaftRequest.Outbound request, Optional<byte[]> reply) {
+  private static RaftResponse.Inbound responseTo(
+      RaftRequest.Outbound request, Optional<byte[]> reply) {
     ApiKeys api = ApiKeys.forId(request.data().apiKey());
     ApiMessage response =
         reply
             .map(data -> decode(data, ApiMessageType::newResponse))
             .orElseGet(() -> RaftUtil.errorResponse(api, Errors.BROKER_NOT_AVAILABLE));
-    request.completion.complete(
-        new RaftResponse.Inbound(request.correlationId(), response, request.destination()));
+    return new RaftResponse.Inbound(request.correlationId(), response, request.destination());
   }
 
   /** Returns the supported KRaft versions, which a leader asks for before it adds this server. */

@@ -2,24 +2,23 @@ package kraft;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
-import org.apache.kafka.raft.RaftMessage;
-import org.apache.kafka.raft.RaftMessageQueue;
 import whitewater.Host;
 
 /** Stands for the client's thread and its queue. Where that thread would sleep, it sets a timer. */
-final class Driver implements RaftMessageQueue {
+final class Driver implements Messaging.Inbox {
   // After a change of state, the client polls with the timeout 0. A few such changes may follow
   // each other, but more polls than this mean that the client spins.
   private static final int MOST_EMPTY_POLLS = 4;
 
   private final Host host;
   private final Channel channel;
-  private final Queue<RaftMessage> messages = new ArrayDeque<>();
+  private final Queue<Messaging.Queued> messages = new ArrayDeque<>();
   private Runnable betweenSteps;
   private Future<?> alarm = CompletableFuture.completedFuture(null);
   private boolean isAwake = true;
@@ -53,18 +52,18 @@ final class Driver implements RaftMessageQueue {
   }
 
   @Override
-  public RaftMessage poll(long timeoutMs) {
+  public Optional<Messaging.Queued> take(long timeoutMs) {
     this.timeoutMs = timeoutMs;
     if (!messages.isEmpty()) {
       betweenSteps.run();
       wakeup();
     }
-    return messages.poll();
+    return Optional.ofNullable(messages.poll());
   }
 
   @Override
-  public void add(RaftMessage message) {
-    messages.add(message);
+  public void put(Messaging.Queued entry) {
+    messages.add(entry);
     wakeup();
   }
 

@@ -8,7 +8,7 @@ import org.apache.kafka.server.common.KRaftVersion;
 import whitewater.Raft;
 import whitewater.Start;
 
-/** The parts that fit only Kafka 4.3. For an older version, a file in variants/ replaces this. */
+/** The parts that fit Kafka 4.3 and 4.4. For an older one, a file in variants/ replaces this. */
 final class Version {
   interface Log extends RaftLog {}
 
