@@ -228,7 +228,8 @@ class BaseOpener {
     std::optional<Base> open_release_before(const std::string& commit) const {
         constexpr std::size_t most_tries = 5;
         if (project_.base_fallback.text != "release" || !use_.is_compared) return std::nullopt;
-        std::vector<std::string> tags = releases_before(commit, folder_);
+        // "^@" means the parents, because the commit itself can't be built.
+        std::vector<std::string> tags = releases_in(commit + "^@", folder_);
         if (tags.empty())
             print_err("there is no release to fall back to; 'git fetch --tags' may fetch one\n");
         tags.resize(std::min(tags.size(), most_tries));

@@ -158,23 +158,19 @@ Result<BaseFiles> files_of_commit(const std::string& commit, const fs::path& fol
     return BaseFiles{*cache.find(name) / "files", folder_before_move(top, commit, below), commit};
 }
 
-// Asks git for the ancestors of the commit, and returns one tag for each that has a tag like a
-// version number, with the newest first.
-std::vector<std::string> releases_before(const std::string& commit, const fs::path& folder) {
-    // --skip=1 leaves out the commit itself, which the caller has already failed to build.
+std::vector<std::string> releases_in(const std::string& revision, const fs::path& folder) {
     const std::string arguments =
-        "log --skip=1 --date-order --no-show-signature --decorate=short --format=%D "
+        "log --date-order --no-show-signature --decorate=short --format=%D "
         "--decorate-refs='refs/tags/v[0-9]*' --decorate-refs='refs/tags/[0-9]*.*' " +
-        commit;
+        shell_word(revision);
     // Each commit has a line, such as "tag: v2.0.0, tag: v2.0.0-rc.2".
     constexpr std::string_view opening = "tag: ";
     std::vector<std::string> tags;
     for (const std::string& line :
          split_at_each(git_output(folder, arguments).value_or(""), '\n')) {
-        const std::size_t start = line.find(opening);
-        if (start == std::string::npos) continue;
-        const std::string rest = line.substr(start + opening.size());
-        tags.push_back(rest.substr(0, rest.find(',')));
+        for (const std::string& part : split_at_each(line, ','))
+            if (const std::size_t start = part.find(opening); start != std::string::npos)
+                tags.push_back(part.substr(start + opening.size()));
     }
     return tags;
 }

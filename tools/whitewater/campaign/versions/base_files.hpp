@@ -33,8 +33,9 @@ std::optional<std::string> commit_named(const std::string& revision,
 // Returns the files of a commit of the folder's repository, with those of its submodules.
 Result<BaseFiles> files_of_commit(const std::string& commit, const std::filesystem::path& folder);
 
-// Returns the tags of the releases before the commit, such as "v3.6.0", with the newest first.
-std::vector<std::string> releases_before(const std::string& commit,
-                                         const std::filesystem::path& folder);
+// Returns the tags in the history of a revision that look like a version, such as "v3.6.0", with
+// the newest first.
+std::vector<std::string> releases_in(const std::string& revision,
+                                     const std::filesystem::path& folder);
 
 }  // namespace whitewater::tools

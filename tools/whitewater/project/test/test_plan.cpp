@@ -13,6 +13,7 @@
 #include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/versions/old_version.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
+#include "tools/whitewater/campaign/versions/release.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/load.hpp"
 #include "tools/whitewater/support/outputs.hpp"
@@ -196,10 +197,12 @@ class TestPlanner {
         const std::string own = upstream_of(plan_.options.guest->raft().adapter().name());
         const std::filesystem::path folder = folders.contains(own) ? own : *folders.begin();
         plan_.release = "@" + folder.filename().string();
-        if (const auto manifest = checked(manifest_of(plan_.release), project_.known_bugs.front()))
-            plan_.base = {.guest = nullptr,
-                          .name = manifest->version,
-                          .title = manifest->library + " " + manifest->version};
+        const auto manifest = checked(manifest_of(plan_.release), project_.known_bugs.front());
+        if (!manifest) return;
+        const std::string version =
+            folder == own ? release_behind(*plan_.options.guest, *manifest) : manifest->version;
+        plan_.base = {
+            .guest = nullptr, .name = version, .title = manifest->library + " " + version};
     }
 
     std::vector<scenarios::KeptExample> kept_upgrades() const {

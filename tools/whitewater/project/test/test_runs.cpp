@@ -262,7 +262,8 @@ void TestRuns::run_scenarios() {
 std::shared_ptr<Guest> TestRuns::open_release() {
     if (test_.release.empty()) return nullptr;
     pipeline_.line().clear();
-    Result<std::shared_ptr<Guest>> release = Guest::build(test_.release, {}, test_.options.terms);
+    Result<std::shared_ptr<Guest>> release =
+        Guest::build(test_.release, {test_.base.name}, test_.options.terms);
     if (release) release = release.value()->upgraded_like(*test_.options.guest);
     if (release) return release.value();
     if (test_.options.is_interrupted()) return nullptr;
