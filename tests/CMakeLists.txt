@@ -254,7 +254,7 @@ foreach(part Summary Exits Keep List)
   whitewater_script(grouping/${part} project TIER ci
     COMMAND ${commands}/project/grouping ${whitewater} ${part})
 endforeach()
-foreach(part Passes Folders RareFailures FixedBugs Releases)
+foreach(part Passes Folders RareFailures FixedBugs SeparateFiles Releases)
   whitewater_script(passes/${part} project TIER ci
     COMMAND ${commands}/project/passes ${whitewater} ${part})
 endforeach()

@@ -200,6 +200,8 @@ class Cluster final : public ReplicaListener, public ClientListener {
     raft::EntryId last_proposal() const { return last_proposal_; }  // that a leader has appended
     // Returns the first few different ones of each kind.
     const std::vector<raft::Notice>& notices() const { return notices_; }
+    // Returns what the servers have stored with ReplicaListener::run_memo().
+    const std::any& memo() const { return run_memo_; }
 
     void on_observation(const raft::Observation& observation) override;
     void on_sent(const raft::SentMessage& message, sim::Seq sent) override;

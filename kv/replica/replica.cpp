@@ -98,7 +98,11 @@ void Replica::execute_effects() {
 // Executes the effects in the order that Effects prescribes.
 void Replica::execute_portion() {
     if (!effects_.notes.empty() || !notes_.empty()) record_notes();
-    for (const raft::Observation& seen : effects_.observations) listener_.on_observation(seen);
+    bool takes_snapshot = false;
+    for (const raft::Observation& seen : effects_.observations) {
+        listener_.on_observation(seen);
+        takes_snapshot = takes_snapshot || seen.kind == raft::ObservationKind::snapshot_taken;
+    }
     for (const raft::Stall& stall : effects_.stalls) {
         listener_.on_stall(machine_.id(), stall.duration);
         if (const ByteView place = effects_.view(stall.place); !place.empty())
@@ -108,6 +112,7 @@ void Replica::execute_portion() {
     for (const raft::Notice& notice : effects_.notices) listener_.on_notice(notice);
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
+    if (takes_snapshot && machine_.reboots_for(StateMachineCall::snapshot)) return;
     if (effects_.lease_end != lease_end_ && !machine_.is_dying()) {
         lease_end_ = effects_.lease_end;
         listener_.on_lease(machine_.id(), lease_end_);
@@ -123,6 +128,7 @@ void Replica::execute_portion() {
     if (effects_.log_begin > 0) machine_.discard(log_file, effects_.log_begin);
     transmit();
     report_placed();
+    if (effects_.restore && machine_.reboots_for(StateMachineCall::restore)) return;
     if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
     apply_committed();
     if (settings_.connections != nullptr || !effects_.said.empty()) pass_on_from_own_state();

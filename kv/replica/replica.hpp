@@ -139,6 +139,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     };
 
     Duration delay() const override { return machine_.apply_delay(); }
+    bool fails(StateMachineCall call) const override { return machine_.fails(call); }
     bool is_committed(raft::EntryId entry) const override;
     raft::Index first_entries() const override;
     OwnDisk own_disk() const override { return machine_.own_disk(); }

@@ -118,6 +118,9 @@ class CallWatcher : public ww_harness {
     // The bytes that the Harness has last returned from state(). The watcher's state() returns
     // them.
     ww_bytes latest_state{};
+    // The arguments for which the Harness has returned 1 from machine_fails(), as bits. The
+    // watcher's function returns 1 once for each.
+    std::uint32_t failed_calls = 0;
 
   protected:
     CallWatcher() : ww_harness{} { struct_size = sizeof(ww_harness); }

@@ -13,6 +13,7 @@
 #include "raft/interface/types.hpp"
 #include "sim/base/bytes.hpp"
 #include "sim/base/file_change.hpp"
+#include "sim/base/state_machine_call.hpp"
 #include "sim/base/stream.hpp"
 
 namespace whitewater::raft {
@@ -321,6 +322,8 @@ class StateMachine {
     // Returns how long committed entries must wait now. The replica obeys that for
     // Effects::committed. An implementation that uses Effects::applied must do so itself.
     virtual Duration delay() const { return {}; }
+    // See sim::Machine::fails(). If consensus doesn't ask, the fault reboots the server.
+    virtual bool fails(StateMachineCall /*call*/) const { return false; }
 
     // Only the harness of a guest asks these two, because no server could know them.
     // Returns true if this entry of the server's log is committed, or if nobody can tell.

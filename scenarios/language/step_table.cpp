@@ -61,6 +61,7 @@ struct RowFinder {
   private:
     void add_fault(const MachineFault& fault) {
         add(row_of(fault).label);
+        if (std::holds_alternative<ApplyFails>(fault)) add("failing state machine");
         if (const auto* rot = std::get_if<DiskRots>(&fault)) {
             if (rot->area == DiskRots::Area::snapshot) add("stored snapshot");
             if (!rot->files.is_empty()) add("in some files");

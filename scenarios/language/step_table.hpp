@@ -54,6 +54,9 @@ inline constexpr auto step_rows = [] {
         {"clock_step"}, {"clock_drift"}, {"clock_mends"},
         {"clock_freezes", frozen_clocks, "write 'drift -90%' in place of 'freezes'"},
         {"apply_slow"}, {"apply_mends"},
+        {"snapshot_fails_once", snapshots, crash_instead},
+        {"restore_fails_once", snapshots, crash_instead},
+        {"failing state machine", sessions, crash_instead},
 
         // Faults of disks
         {"disk_slow"}, {"disk_full"}, {"disk_mends"},

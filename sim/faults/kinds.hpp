@@ -20,6 +20,7 @@
 #include "sim/base/file_change.hpp"
 #include "sim/base/range.hpp"
 #include "sim/base/ratio.hpp"
+#include "sim/base/state_machine_call.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater {
@@ -146,7 +147,13 @@ struct ApplySlow {
     friend bool operator==(const ApplySlow&, const ApplySlow&) = default;
 };
 
-// "apply A mends": the state machine is no longer slow.
+// "apply A fails restore once", or "snapshot": the state machine fails its next such call.
+struct ApplyFails {
+    StateMachineCall call{};
+    friend bool operator==(const ApplyFails&, const ApplyFails&) = default;
+};
+
+// "apply A mends": the state machine is no longer slow, and doesn't fail.
 struct ApplyMends {
     friend bool operator==(const ApplyMends&, const ApplyMends&) = default;
 };
@@ -175,8 +182,8 @@ struct ClockMends {
 
 using MachineFault =
     std::variant<Crash, Restart, Pause, Resume, Wipe, DiskBackup, DiskRestore, DiskFails, DiskFull,
-                 DiskSlow, DiskRots, DiskLoses, DiskMends, ApplySlow, ApplyMends, ClockStep,
-                 ClockDrift, ClockFreeze, ClockMends>;
+                 DiskSlow, DiskRots, DiskLoses, DiskMends, ApplySlow, ApplyFails, ApplyMends,
+                 ClockStep, ClockDrift, ClockFreeze, ClockMends>;
 
 // Returns true for a DiskRots or a DiskLoses, which change bytes that were durable.
 inline bool is_damage(const MachineFault& fault) {
@@ -360,6 +367,10 @@ inline constexpr auto fault_rows = [] {
         {"read_fails_once", DiskFails{read, once}, "disk", "fails read once", acts_once, no_read},
         {"end_lost", DiskLoses{end}, "disk", "loses end of", loses_disk, "no file matched"},
         {"file_missing", DiskLoses{file}, "disk", "loses file", loses_disk, "no file matched"},
+        {"snapshot_fails_once", ApplyFails{StateMachineCall::snapshot}, "apply",
+         "fails snapshot once", acts_once, "no snapshot was taken"},
+        {"restore_fails_once", ApplyFails{StateMachineCall::restore}, "apply",
+         "fails restore once", acts_once, "no snapshot was restored"},
     });
     // clang-format on
 }();

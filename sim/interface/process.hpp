@@ -6,6 +6,7 @@
 #include "sim/base/bytes.hpp"
 #include "sim/base/file_change.hpp"
 #include "sim/base/ids.hpp"
+#include "sim/base/state_machine_call.hpp"
 #include "sim/base/stream.hpp"
 #include "sim/base/time.hpp"
 #include "sim/faults/kinds.hpp"
@@ -111,6 +112,10 @@ class Machine {
     // Returns how long committed entries must wait now before they are applied. That is 0 unless a
     // fault has made the state machine slow.
     virtual Duration apply_delay() { return {}; }
+    // Returns true if a fault makes this call of the state machine fail. That uses the fault up.
+    virtual bool fails(StateMachineCall /*call*/) { return false; }
+    // Does the same for a program that can't go on after that failure: it crashes, and restarts.
+    virtual bool reboots_for(StateMachineCall /*call*/) { return false; }
 
     // A program may keep files with names instead of the numbered ones. The first call chooses
     // that.

@@ -19,7 +19,8 @@ bool World::State::would_affect(const Host& host, const MachineFault& fault) con
     if (std::holds_alternative<DiskLoses>(fault)) return false;
     if (const auto* rot = std::get_if<DiskRots>(&fault))
         return !rot_offsets(host, rot->area).empty();
-    if (std::holds_alternative<ApplyMends>(fault)) return !host.apply_delays.empty();
+    if (std::holds_alternative<ApplyMends>(fault))
+        return !host.apply_delays.empty() || !host.pending_failures.empty();
     if (std::holds_alternative<DiskMends>(fault)) {
         const bool may_still_halt = host.disk_error != 0 && !host.is_repaired;
         return !host.disk_faults.empty() || host.awaits_repair || may_still_halt;
@@ -101,7 +102,13 @@ struct World::State::MachineEffect {
     }
     void undo(const ApplySlow&) const { remove_from(host.apply_delays); }
 
+    void apply(const ApplyFails& fails) const {
+        host.pending_failures.push_back({ordinal, fails.call});
+    }
+
     void apply(const ApplyMends&) const {
+        for (PendingFailure& failure : std::exchange(host.pending_failures, {}))
+            s.end_effect(failure.ordinal, host.machine.id());
         for (ApplyDelay& delay : host.apply_delays) s.end_effect(delay.ordinal, host.machine.id());
         host.apply_delays.clear();
     }
@@ -175,6 +182,32 @@ void World::State::apply(const MachineFault& fault, Host& host, std::uint64_t or
 void World::State::undo(const MachineFault& fault, Host& host, std::uint64_t ordinal) {
     const MachineEffect effect{*this, host, ordinal};
     std::visit([&effect](const auto& one) { effect.undo(one); }, fault);
+}
+
+Seq World::State::fail(Host& host, StateMachineCall call) {
+    const auto found = std::ranges::find(host.pending_failures, call, &PendingFailure::call);
+    if (found == host.pending_failures.end() || !host.is_up) return 0;
+    const Seq injected = active_faults.at(found->ordinal).on;
+    ++fired[found->ordinal - 1];
+    end_effect(found->ordinal, host.machine.id());
+    host.pending_failures.erase(found);
+    return injected;
+}
+
+bool SimulatedMachine::fails(StateMachineCall call) {
+    return world_.state_->fail(world_.state_->host(id_), call) != 0;
+}
+
+// The machine comes back like one that has halted for a disk that is repaired by now.
+bool SimulatedMachine::reboots_for(StateMachineCall call) {
+    World::State& s = *world_.state_;
+    Host& host = s.host(id_);
+    const Seq injected = s.fail(host, call);
+    if (injected == 0) return false;
+    if (host.disk_error == 0) host.is_repaired = true;
+    host.disk_error = injected;
+    s.halt(host);
+    return true;
 }
 
 // Disks that fail, are full or slow, rot, or are wiped, and the machines that halt because of it.

@@ -196,6 +196,7 @@ void World::State::heal_everything() {
         host.disk_faults.clear();
         host.is_repaired = true;
         host.apply_delays.clear();
+        host.pending_failures.clear();
         if (host.clock.is_frozen() || host.clock.drift() != Ratio{}) {
             mend_clock(host);
             change_clock(host);

@@ -54,6 +54,12 @@ struct ApplyDelay {
     Duration by;
 };
 
+// An ApplyFails that waits for its call.
+struct PendingFailure {
+    std::uint64_t ordinal = 0;
+    StateMachineCall call{};
+};
+
 // A DiskRots or a DiskLoses that waits until its machine is down.
 struct PendingDamage {
     std::uint64_t ordinal = 0;
@@ -83,6 +89,8 @@ class SimulatedMachine final : public Machine {
     bool is_dying() const override;
     bool remark(std::string_view lines) override;
     Duration apply_delay() override;
+    bool fails(StateMachineCall call) override;
+    bool reboots_for(StateMachineCall call) override;
     OwnDisk own_disk() override;
     void change_file(const FileChange& change) override;
     void stall(Duration lasting) override;
@@ -120,6 +128,7 @@ struct Host {
     std::vector<PendingCrash> pending_crashes;
     std::vector<DiskFault> disk_faults;
     std::vector<ApplyDelay> apply_delays;
+    std::vector<PendingFailure> pending_failures;
     Seq disk_error = 0;  // the fault_on that failed a write or sync since the last start; 0: none
     bool awaits_repair = false;       // the program has halted after such an error
     std::optional<Time> backed_up;    // when the disk's backup was made
@@ -303,6 +312,8 @@ struct World::State : Timeline {
     // `ordinal` names the fault.
     void apply(const MachineFault& fault, Host& host, std::uint64_t ordinal);
     void undo(const MachineFault& fault, Host& host, std::uint64_t ordinal);
+    // Uses up a fault that waits for this call. Returns its fault_on event, or 0 if there is none.
+    Seq fail(Host& host, StateMachineCall call);
 
     // -- Faults of disks (disk/faults.cpp) --------------------------------------------------------
     // These three apply the faults in force to one I/O action, and count that they acted.

@@ -74,6 +74,7 @@ const ww_raft& adapter_for(Dialect dialect) {
     raft.header_version = WW_HEADER_VERSION;
     raft.name = "dialect";
     raft.supports = supported();
+    raft.needs = WW_NEEDS_ONE_LOG;  // as the core expects of its tokens
     raft.start = start;
     raft.step = step;
     raft.status = status;

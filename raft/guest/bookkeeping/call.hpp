@@ -42,6 +42,11 @@ inline ByteView part_of(ByteView bytes, ByteRange range) {
     return bytes.subspan(range.begin, range.end - range.begin);
 }
 
+inline bool removes_entries(const Observation& change) {
+    return change.kind == ObservationKind::truncated ||
+           change.kind == ObservationKind::snapshot_loaded;
+}
+
 // Everything that an adapter did during one call. All its byte ranges refer to `bytes`.
 struct RecordedCall {
     // A range of positions in one of the call's lists, such as `changes` or `applied`.
@@ -62,6 +67,17 @@ struct RecordedCall {
         enum class Stage : std::uint8_t { save, intent, promise, file, other };
         Stage stage = Stage::save;
         std::size_t effect = 0;  // a position in OwnStore's list of deferred effects
+        // These are for SeparateFiles. An overtaken save is written with the next one that has an
+        // early copy.
+        struct EarlyCopy {
+            DiskFiles::Write write;
+            Observation persisting;
+        };
+        std::optional<EarlyCopy> early{};
+        bool is_overtaken = false;
+
+        // Returns the token with which this save is durable.
+        Token token() const { return early ? early->write.token : write.token; }
     };
     struct Sending {
         Outgoing message;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/activity.hpp"
+#include "sim/base/check.hpp"
 
 namespace whitewater::raft::guest {
 
@@ -80,6 +81,19 @@ void Context::note_fault(std::string_view fault) {
     if (std::exchange(latest_faults_time, activity().now) != activity().now) latest_faults.clear();
     if (latest_faults.size() < longest && !latest_faults.contains(fault))
         latest_faults += (latest_faults.empty() ? "" : "; ") + std::string(fault);
+}
+
+bool Context::machine_fails(std::uint32_t kind) {
+    CHECK(kind == WW_SNAPSHOT || kind == WW_RESTORE, "there is no call {}", kind);
+    const bool restores = kind == WW_RESTORE;
+    if (machine == nullptr ||
+        !machine->fails(restores ? StateMachineCall::restore : StateMachineCall::snapshot))
+        return false;
+    const std::string_view fault = restores ? "its state machine failed to restore a snapshot"
+                                            : "its state machine failed to take a snapshot";
+    note(fault);
+    note_fault(fault);
+    return true;
 }
 
 // One call of a library may span several events. n3 reads a truncated snapshot, waits 2 ms for its

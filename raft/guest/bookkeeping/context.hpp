@@ -61,6 +61,8 @@ struct Context {
     void note(std::string_view line) const;
     // Remembers a fault that the adapter or the disk has just injected: "its save failed".
     void note_fault(std::string_view fault);
+    // Implements the function of whitewater.h with this name.
+    bool machine_fails(std::uint32_t kind);
     // Returns the hint for a crash at this moment, or "" if no recent fault may explain it.
     std::string fault_hint() const;
     // These set `failure`, unless there is one. The Guest throws it after the adapter has returned.
@@ -96,6 +98,13 @@ struct RunMemory {
         EntryId configured;
     };
 
+    // The time in which a save was durable, but an earlier one of other parts wasn't.
+    struct Overtaking {
+        NodeId server;
+        Time from;
+        Time until = Time::never();  // it stays so if the server crashes
+    };
+
     // Returns null outside a simulated cluster.
     static RunMemory* find(const StateMachine* machine) {
         std::any* memo = machine == nullptr ? nullptr : machine->run_memo();
@@ -106,6 +115,7 @@ struct RunMemory {
     std::map<EntryId, Prefix> applied_prefixes;        // see OwnSnapshots
     std::set<EntryId> successors_of_snapshots;         // see Disk
     std::array<MonotonicClock, max_nodes + 1> clocks;  // by server
+    std::vector<Overtaking> overtakings;               // see SeparateFiles
 };
 
 }  // namespace whitewater::raft::guest

@@ -64,15 +64,16 @@ DiskFiles::Write DiskFiles::prepare(const ww_save& save, const DiskContents& con
     has_gone_back_ = has_gone_back_ || goes_back(hard_state_, contents.hard_state());
     hard_state_ = contents.hard_state();
     prepared_ = {prepared_.value + 1};
-    Write write{prepared_, hard_state_, false, {}, {}};
-    if (save.snapshot.index != 0) {
-        encode_record(contents.as_one_save().view(), scratch_);
-        // The checkpoint counts as record 1, and write() numbers the later records from there.
-        write.checkpoint = Snapshot({{}, {1}}, 0, scratch_);
-        return write;
-    }
-    write.fits_meta =
-        !has_gone_back_ && save.first_index == 0 && save.compact_index == 0 && save.key_count == 0;
+    if (save.snapshot.index == 0) return prepare_record(save, prepared_, room);
+    encode_record(contents.as_one_save().view(), scratch_);
+    // The checkpoint counts as record 1, and write() numbers the later records from there.
+    return {prepared_, hard_state_, false, {}, Snapshot({{}, {1}}, 0, scratch_)};
+}
+
+DiskFiles::Write DiskFiles::prepare_record(const ww_save& save, Token token, Bytes& room) {
+    Write write{token, {{save.term}, {save.voted_for}}, false, {}, {}};
+    write.fits_meta = !has_gone_back_ && save.first_index == 0 && save.compact_index == 0 &&
+                      save.key_count == 0 && save.snapshot.index == 0;
     encode_record(save, scratch_);
     write.record.begin = static_cast<std::uint32_t>(room.size());
     encode(Entry{{}, EntryKind::command, scratch_}, room);

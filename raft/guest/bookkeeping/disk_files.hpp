@@ -47,7 +47,9 @@ class DiskFiles {
 
     // Encodes a save into `room`. `contents` must already have it.
     Write prepare(const ww_save& save, const DiskContents& contents, Bytes& room);
-    // REQUIRES: writes come in the order in which they were prepared.
+    // Encodes a save as one record, even if it has a snapshot.
+    Write prepare_record(const ww_save& save, Token token, Bytes& room);
+    // REQUIRES: writes come in the order of their tokens.
     void write(const Write& write, ByteView room, Effects& effects);
     void write(const Batch& batch, Effects& effects);
 

@@ -16,11 +16,6 @@ bool appends_change(const Observation& change) {
            EntryKind{change.detail} == EntryKind::configuration;
 }
 
-bool removes_entries(const Observation& change) {
-    return change.kind == ObservationKind::truncated ||
-           change.kind == ObservationKind::snapshot_loaded;
-}
-
 // Returns true if these changes remove the entry at `index`.
 bool truncates(const RecordedCall& call, RecordedCall::Part changes, Index index) {
     for (std::size_t i = changes.begin; i < changes.end; ++i) {
@@ -64,12 +59,13 @@ void Reporter::saves(std::size_t position, const RecordedCall::Saving& saving) {
     if (shown_ <= saving.changes.end) show_changes(status, saving.changes);
     for (std::size_t i = saving.changes.begin; i < saving.changes.end; ++i) {
         const Observation& change = call_.changes[i];
-        if (change.kind == ObservationKind::voted) own_vote_ = saving.write.token;
+        if (change.kind == ObservationKind::voted) own_vote_ = saving.token();
     }
     if (!adapter_.supports(WW_APPLIES_MEMBERS)) show_members(status);
+    if (saving.early) observer_.wrote(saving.early->persisting);
     // The last observation says that a write has begun. For a guest's own store, the checkers hear
     // that only with the promise.
-    if (saving.stage != RecordedCall::Saving::Stage::intent)
+    if (saving.stage != RecordedCall::Saving::Stage::intent && !saving.is_overtaken)
         observer_.wrote(call_.changes[saving.changes.end]);
     if (!adapter_.supports(WW_SUPPORTS_MEMBERSHIP) || adapter_.supports(WW_APPLIES_MEMBERS)) return;
     // n2 uses the members of entry 5, and this save removes that entry. The checkers must hear of

@@ -94,7 +94,7 @@ void SimulatedStore::record(const ww_save& whole) {
 void SimulatedStore::play(std::size_t position, const RecordedCall::Saving& saving) {
     context().reporter.saves(position, saving);
     write(saving);
-    if (saving.blocks) blocked_until_ = saving.write.token;
+    if (saving.blocks) blocked_until_ = saving.token();
 }
 
 void SimulatedStore::write(const RecordedCall::Saving& saving) {
@@ -105,6 +105,33 @@ Range<std::uint64_t> SimulatedStore::give_up_open_saves() {
     const Range<std::uint64_t> ids(saves_.front().id, saves_.back().id);
     saves_.clear();
     return ids;
+}
+
+void SimulatedStore::put_latest_save_first(Token token, Index last) {
+    const Save latest = saves_.back();
+    saves_.pop_back();
+    auto place = saves_.end();
+    while (place != saves_.begin() && std::prev(place)->token >= token) {
+        --place;
+        *place = {latest.token, place->id, latest.last};
+    }
+    saves_.insert(place, {token, latest.id, last, true});
+}
+
+// Prepares the WW_SAVED for the first of `saves_`. One event stands for all earlier saves, too,
+// unless some of those are still open.
+void SimulatedStore::announce(const Save& save) {
+    if (save.id == 0) return;
+    const bool has_overtaken = save.overtakes && saves_[1].token > durable_;
+    if (!has_overtaken) saved_.clear();
+    last_saved_id_ = std::max(last_saved_id_, save.id);
+    saved_.push_back({last_saved_id_, has_overtaken});
+}
+
+SaveStore::Saved SimulatedStore::take_saved() {
+    const Saved first = saved_.front();
+    saved_.erase(saved_.begin());
+    return first;
 }
 
 // Notes which saves a finished sync has made durable, and tells the checkers. After a failed sync,
@@ -119,9 +146,8 @@ SaveStore::Wakeup SimulatedStore::synced(const Synced& sync) {
     if (disk.durable() <= durable_) return Wakeup::none;
     durable_ = disk.durable();
     Index last = disk.log().base().index;
-    // One WW_SAVED stands for all earlier saves, too, so only the latest ID is kept.
     for (; !saves_.empty() && saves_.front().token <= durable_; saves_.pop_front()) {
-        if (saves_.front().id != 0) saved_id_ = saves_.front().id;
+        announce(saves_.front());
         last = saves_.front().last;
     }
     context().reporter.persisted(durable_, last);
@@ -137,8 +163,9 @@ bool SimulatedStore::is_writing() const {
 Token SimulatedStore::write_token_of(std::uint64_t save_id) const {
     Token token;
     for (const Save& pending : saves_) {
-        if (save_id == 0 || pending.id > save_id) break;
-        if (pending.id != 0) token = pending.token;
+        if (save_id == 0 || (pending.id > save_id && !pending.overtakes)) break;
+        if (pending.id == save_id) return pending.token;
+        if (pending.id != 0 && pending.id < save_id) token = pending.token;
     }
     return token;
 }

@@ -4,15 +4,15 @@
 #include <deque>
 #include <span>
 #include <string>
-#include <utility>
+#include <vector>
 
 #include "raft/guest/bookkeeping/applier.hpp"
 #include "sim/base/range.hpp"
 
 namespace whitewater::raft::guest {
 
-// SimulatedStore, FallibleStore, and OwnStore implement this. Each keeps Context::disk up to date
-// for the checkers.
+// SimulatedStore, SeparateFiles, FallibleStore, and OwnStore implement this. Each keeps
+// Context::disk up to date for the checkers.
 class SaveStore {
   public:
     // Says what the end of a sync means for the server.
@@ -21,6 +21,11 @@ class SaveStore {
         saved,        // more saves are durable
         unblocked,    // the server was blocked on this sync of a file, and can go on
         file_synced,  // the server gets the event WW_FILE_SYNCED
+    };
+    // The contents of a WW_SAVED.
+    struct Saved {
+        std::uint64_t id = 0;
+        bool has_overtaken = false;
     };
     // The contents of a WW_SAVE_FAILED.
     struct Failure {
@@ -59,9 +64,9 @@ class SaveStore {
 
     virtual Token durable() const = 0;
     virtual std::uint64_t last_save_id() const { return 0; }
-    // Returns the ID for the next WW_SAVED, or 0 if none is due.
-    virtual std::uint64_t saved_id() const { return 0; }
-    virtual std::uint64_t take_saved_id() { return 0; }
+    // Returns true if a WW_SAVED is due.
+    virtual bool has_saved() const { return false; }
+    virtual Saved take_saved() { return {}; }
 
     // Returns the value for Effects::survives_disk_errors.
     virtual bool survives_errors() const { return false; }
@@ -81,7 +86,8 @@ class SaveStore {
     Applier& applier_;
 };
 
-// Encodes each save into Whitewater's own files, which lose what was not synced.
+// Encodes each save into Whitewater's own files, which lose what was not synced. The saves reach
+// the disk in order, as WW_NEEDS_ONE_LOG asks.
 class SimulatedStore : public SaveStore {
   public:
     using SaveStore::SaveStore;
@@ -97,8 +103,8 @@ class SimulatedStore : public SaveStore {
     Token write_token_of(std::uint64_t save_id) const override;
     Token durable() const override { return durable_; }
     std::uint64_t last_save_id() const override { return last_save_id_; }
-    std::uint64_t saved_id() const override { return saved_id_; }
-    std::uint64_t take_saved_id() override { return std::exchange(saved_id_, 0); }
+    bool has_saved() const override { return !saved_.empty(); }
+    Saved take_saved() override;
 
   protected:
     // Adds a save to the call. REQUIRES: checked() has returned it.
@@ -107,19 +113,26 @@ class SimulatedStore : public SaveStore {
     virtual void write(const RecordedCall::Saving& saving);
     // Forgets the saves that aren't durable, and returns their IDs. REQUIRES: there are some.
     Range<std::uint64_t> give_up_open_saves();
+    // Gives the latest save this token and this end of the log. The saves from that token on get
+    // those that the latest one had.
+    void put_latest_save_first(Token token, Index last);
 
   private:
     struct Save {
         Token token;
         std::uint64_t id = 0;  // the adapter's ID for the save; 0: it blocks, and gets no WW_SAVED
         Index last;            // the log's last index after this save
+        bool overtakes = false;
     };
+
+    void announce(const Save& save);
 
     Token durable_;
     std::uint64_t last_save_id_ = 0;
-    std::uint64_t saved_id_ = 0;
-    Token blocked_until_;     // the last blocking save
-    std::deque<Save> saves_;  // the saves that are not durable yet
+    std::uint64_t last_saved_id_ = 0;
+    std::vector<Saved> saved_;  // the events that are due
+    Token blocked_until_;       // the last blocking save
+    std::deque<Save> saves_;    // the saves that are not durable yet, by token
 };
 
 }  // namespace whitewater::raft::guest

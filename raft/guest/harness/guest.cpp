@@ -210,7 +210,10 @@ void Guest::go_on() {
     if (playback_->is_blocked()) return;
     if (context_->call.leaves || playback_->has_actions_left()) return playback_->play();
     if (playback_->has_unprocessed_commit()) return playback_->follow_commit();
-    if (store_->saved_id() != 0) return deliver({WW_SAVED, {}, store_->take_saved_id()});
+    if (store_->has_saved()) {
+        const SaveStore::Saved saved = store_->take_saved();
+        return deliver({WW_SAVED, {}, saved.id, {saved.has_overtaken ? 1U : 0U}});
+    }
     if (store_->has_failure()) {
         const SaveStore::Failure failure = store_->take_failure();
         context_->note_fault("a save failed");
@@ -332,9 +335,9 @@ void Guest::conclude() {
     effects.durable = store_->durable();
     effects.survives_disk_errors = store_->survives_errors();
     effects.has_formed = context_->has_formed && !playback_->is_busy();
-    const bool has_work = playback_->is_busy() || store_->saved_id() != 0 ||
-                          store_->has_failure() || !waiting_.empty() ||
-                          applier_->is_early_snapshot_due() || playback_->has_unprocessed_commit();
+    const bool has_work = playback_->is_busy() || store_->has_saved() || store_->has_failure() ||
+                          !waiting_.empty() || applier_->is_early_snapshot_due() ||
+                          playback_->has_unprocessed_commit();
     effects.has_more =
         context_->failure || (has_work && !playback_->is_blocked() && !effects.has_left);
     effects.wants_snapshot = !has_work && applier_->wants_snapshot();

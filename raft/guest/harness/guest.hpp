@@ -40,7 +40,7 @@ struct Harness : ww_harness {
     static void perform(ww_harness* harness, const char* function, WorkSize demand, Act act);
     void add_later_functions();
     void add_functions_for_files();
-    void add_functions_for_own_state();
+    void add_functions_for_state_machines();
 };
 
 class ActionRecorder;

@@ -178,7 +178,7 @@ Harness::Harness(Guest& owning_guest) : ww_harness{}, owner(owning_guest) {
     });
     add_later_functions();
     add_functions_for_files();
-    add_functions_for_own_state();
+    add_functions_for_state_machines();
     CHECK(has_all_functions(*this), "the harness lacks a function of whitewater.h");
 }
 
@@ -286,7 +286,7 @@ void Harness::add_functions_for_files() {
     });
 }
 
-void Harness::add_functions_for_own_state() {
+void Harness::add_functions_for_state_machines() {
     receive<&ww_harness::answer>([](ww_harness* harness, const ww_answer* given) {
         const ww_answer whole = complete(*given);
         perform(harness, "answer", {.bytes = whole.value.size},
@@ -296,6 +296,14 @@ void Harness::add_functions_for_own_state() {
         const ww_observation whole = complete(*given);
         perform(harness, "observe", {.bytes = whole.data.size},
                 [&](Guest& guest) { record_observation(*guest.context_, whole); });
+    });
+    receive<&ww_harness::machine_fails>([](ww_harness* harness, std::uint32_t call) {
+        std::uint32_t fails = 0;
+        perform(harness, "machine_fails", {},
+                [&](Guest& guest) { fails = guest.context_->machine_fails(call) ? 1 : 0; });
+        CallWatcher* listening = static_cast<Harness*>(harness)->watcher;
+        if (listening != nullptr && fails != 0) listening->failed_calls |= call;
+        return fails;
     });
 }
 

@@ -7,6 +7,7 @@
 #include "raft/guest/harness/guest.hpp"
 #include "raft/guest/harness/planning.hpp"
 #include "raft/guest/harness/playback.hpp"
+#include "raft/guest/harness/separate_files.hpp"
 #include "raft/guest/own_files/own_store.hpp"
 #include "raft/guest/own_state/own_state.hpp"
 #include "raft/storage/refusal.hpp"
@@ -78,6 +79,14 @@ void recall_earlier_starts(Context& context) {
     context.disk.share_successors(memory->successors_of_snapshots);
 }
 
+std::unique_ptr<SimulatedStore> simulated_store(Context& context, Applier& applier) {
+    if (context.adapter.gets_save_errors(context.settings.options))
+        return std::make_unique<FallibleStore>(context, applier);
+    if (context.adapter.needs(WW_NEEDS_ONE_LOG))
+        return std::make_unique<SimulatedStore>(context, applier);
+    return std::make_unique<SeparateFiles>(context, applier);
+}
+
 }  // namespace
 
 // Builds the parts of the guest that fit its adapter, recovers the disk, and boots the server. A
@@ -102,10 +111,7 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
               "files need a folder and a machine");
         store_ = std::make_unique<OwnStore>(context, *applier_, make_folder_);
     } else {
-        std::unique_ptr<SimulatedStore> simulated =
-            context.adapter.gets_save_errors(context.settings.options)
-                ? std::make_unique<FallibleStore>(context, *applier_)
-                : std::make_unique<SimulatedStore>(context, *applier_);
+        std::unique_ptr<SimulatedStore> simulated = simulated_store(context, *applier_);
         corruption = simulated->recover(disk);
         store_ = std::move(simulated);
     }

@@ -102,6 +102,16 @@ void answer_with_state(Program& program, FrameReader& frame, ww_harness& harness
     program.send();
 }
 
+void answer_with_fault(Program& program, FrameReader& frame, ww_harness& harness) {
+    const std::uint32_t call = frame.short_number();
+    program.expect_end(frame);
+    const std::uint32_t fails = harness.machine_fails(&harness, call);
+    program.out().begin('Q');
+    program.out().number(fails);
+    program.out().end();
+    program.send();
+}
+
 void read_status(Program& program, FrameReader& frame, PipeServer& server) {
     ww_status& status = server.status;
     status.struct_size = sizeof status;
@@ -202,12 +212,14 @@ void execute_own(Program& program, FrameReader& frame, ww_harness& harness) {
             return harness.warn(&harness, frame.text().c_str());
         case 'I':
             return harness.formed(&harness);
+        case 'H':
+            return answer_with_fault(program, frame, harness);
         default:
             program.fail(fmt::format("answered with an unknown frame {:#04x}", frame.letter()));
     }
 }
 
-static_assert(raft::guest::harness_function_count == 26,
+static_assert(raft::guest::harness_function_count == 27,
               "give the new function of ww_harness a frame here, and in formats.md");
 
 void execute_frames(Program& program, PipeServer& server) {

@@ -161,6 +161,8 @@ const char* meaning_of(const FaultRow& fault) {
         {"damage", "Such messages now arrived with wrong bits"},
         {"disk_slow", "Each sync now took that much longer"},
         {"apply_slow", "Committed commands now waited there that long before they were applied"},
+        {"snapshot_fails_once", "The next snapshot of the state machine had to fail"},
+        {"restore_fails_once", "The next restore of the state machine had to fail"},
         {"disk_full", "No file could grow any more"},
         {"meta_rots", "A bit flipped in one stored copy of the term and vote"},
         {"log_rots", "A bit flipped in a durable record of the log"},

@@ -284,7 +284,7 @@ Words words_after_machines(std::string_view statement) {
                                 "garbling", "before",  "after",  "during", "every"};
     static const Words disk = {"fails", "full", "slow", "rots", "loses", "mends", "sync", "crash"};
     static const Words clock = {"drift", "freezes", "mends", "offset"};
-    static const Words apply = {"slow", "mends"};
+    static const Words apply = {"slow", "fails", "mends"};
     static const Words kill = {"before", "after", "during", "for", "every"};
     static const Words others = {"for", "every"};
     if (statement == "crash") return crash;

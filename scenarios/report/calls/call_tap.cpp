@@ -224,6 +224,10 @@ void GuestTap::Watcher::watch_raft() {
         tell_change(harness, fmt::format("read the state for a snapshot up to entry {}", index));
         return watcher_behind(harness).latest_state;
     };
+    machine_fails = [](ww_harness* harness, std::uint32_t call) -> std::uint32_t {
+        std::uint32_t& failed = watcher_behind(harness).failed_calls;
+        return (std::exchange(failed, failed & ~call) & call) != 0 ? 1 : 0;
+    };
     report = leave_unlisted;  // note_status() follows
     report_status = [](ww_harness* harness, const ww_status* given) {
         watcher_behind(harness).note_status(complete(*given));

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "kv/cluster/observers/forced_history.hpp"
+#include "raft/guest/bookkeeping/context.hpp"
 #include "raft/invariants/judge/table.hpp"
 #include "raft/invariants/safety/known.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -193,6 +194,21 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
         finding.sentence += " That counts as a wiped disk, which is outside Raft's fault model.";
 }
 
+// Names the flag that rules out a save that has overtaken another, if the failure can depend on
+// one: a crash has lost the other save, or the failure's server is still writing it.
+void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
+    const auto* memory = std::any_cast<raft::guest::RunMemory>(&cluster.memo());
+    if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
+    for (const auto& [server, from, until] : memory->overtakings) {
+        if (finding.at < from || until < finding.at) continue;
+        if (until != Time::never() && std::ranges::count(finding.servers, server) == 0) continue;
+        finding.hint = fmt::format(
+            "at {}, a save of {} was on disk before an earlier one of other parts, as separate "
+            "files allow; if the library has one write-ahead log, declare WW_NEEDS_ONE_LOG",
+            to_text(from), name_of(server));
+    }
+}
+
 }  // namespace
 
 // Adds the adapter's warnings to the result, and an exemption for each halt or loss that is
@@ -205,7 +221,10 @@ void judge_own_files(const kv::Cluster& cluster, const Judge& judge, RunResult& 
         else
             result.exemptions.push_back(exemption_for_notice(notice));
     }
-    for (Finding& finding : result.findings) name_damage(cluster, finding);
+    for (Finding& finding : result.findings) {
+        name_damage(cluster, finding);
+        name_overtaking(cluster, finding);
+    }
     const sim::Seq loss = cluster.world().first_posix_loss();
     if (loss == 0) return;
     // admit() appends to `result.findings`, so take the findings out first.

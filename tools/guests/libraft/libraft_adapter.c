@@ -147,7 +147,7 @@ static void step(void *server_, const ww_event *event) {
     catch_up(self, event->now_us);
     if (event->kind == WW_TICK)
         self->next_tick_us = event->now_us + self->tick_interval_us, self->has_blocked = false;
-    if (event->kind == WW_SAVED)
+    if (event->kind == WW_SAVED && event->peer == 0) /* its callbacks come in order */
         self->saved = event->id;
     else if (event->kind == WW_SAVE_FAILED)
         fail_open_saves(self, event->peer == 1 ? RAFT_NOSPACE : RAFT_IOERR);

@@ -77,7 +77,8 @@ class Server {
     virtual void on_message(ServerId /*from*/, const std::string& /*data*/) {}
     // The clock has reached Status::next_tick.
     virtual void on_tick() {}
-    // This result of Host::begin_save() is on disk, and so are all earlier saves.
+    // This result of Host::begin_save() is on disk, and so are the earlier saves of its parts. With
+    // WW_NEEDS_ONE_LOG, all earlier saves are. See ww_save in whitewater.h.
     virtual void on_saved(SaveId /*save*/) {}
 
     // Each of the others needs a flag in Raft::supports.

@@ -85,15 +85,15 @@ impl Core {
 
     /// Begins all saves at once, so that the disk's log is always that of the published status.
     async fn do_outputs(&mut self) {
-        let (mut last_save, mut messages, mut commands) = (disk::SaveId::default(), vec![], vec![]);
+        let (mut saves, mut messages, mut commands) = (vec![], vec![], vec![]);
         for output in self.node.outputs.drain(..) {
             match output {
                 Output::SaveVote { term, voted_for } => {
-                    last_save = Save::new().vote(term, voted_for).begin()
+                    saves.push(Save::new().vote(term, voted_for).begin())
                 }
                 Output::SaveEntries { first_index, entries } => {
-                    last_save =
-                        Save::new().append(first_index, translation::entries(entries)).begin();
+                    let entries = translation::entries(entries);
+                    saves.push(Save::new().append(first_index, entries).begin());
                 }
                 Output::Send { to, term, rpc } => {
                     messages.push((to, translation::message(term, &rpc)))
@@ -101,7 +101,9 @@ impl Core {
                 Output::Apply { index, command } => commands.push((index, command)),
             }
         }
-        last_save.await;
+        for save in saves {
+            save.await;
+        }
         messages.into_iter().for_each(|(to, message)| whitewater::send(to, message));
         commands.into_iter().for_each(|(index, command)| self.apply(index, &command));
     }

@@ -89,6 +89,10 @@ ww_harness harness_for(const ww_start& start) {
     harness.send = write_message;
     harness.crashed = write_crash;
     harness.state = ask_for_state;
+    harness.machine_fails = [](Self, std::uint32_t call) {
+        FrameWriter('H') << call;
+        return static_cast<std::uint32_t>(FrameReader().number());
+    };
     harness.apply = [](Self, Number index, ww_bytes command) {
         FrameWriter('A') << index << command;
     };

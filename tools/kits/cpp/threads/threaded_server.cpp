@@ -69,7 +69,7 @@ void ThreadedServer::step(const ww_event& event) {
     if (event.kind == WW_STREAM_WRITE) starting_.hears_from_peer();
     // WW_PEER_ENDED needs no handler, because each stream to that peer gets a WW_STREAM_RESET.
     if (event.kind == WW_SAVED)
-        on_saved(event.id);
+        on_saved(event);
     else if (event.kind == WW_FILE_SYNCED)
         end_sync(event);
     else if (event.kind >= WW_STREAM_CONNECT && event.kind <= WW_STREAM_TIMEOUT)
@@ -100,7 +100,8 @@ ww_status ThreadedServer::status() const {
 // each other, except for the ends of saves, and for messages on ordered links.
 ThreadedServer::Line* ThreadedServer::line_for(const ww_event& event) {
     const bool is_ordered = event.kind == WW_MESSAGE && (raft_.needs & WW_NEEDS_ORDERED_LINKS) != 0;
-    return is_ordered || event.kind == WW_SAVED ? &lines_[event.peer] : nullptr;
+    if (event.kind == WW_SAVED) return &lines_[0];
+    return is_ordered ? &lines_[event.peer] : nullptr;
 }
 
 // Lets a thread call the server's handler with a copy of the event. That thread first waits until
@@ -169,8 +170,8 @@ void ThreadedServer::save(ww_save save) {
     pending_saves_.push_back(pending);
     save.id = pending.number;
     outer_.save(&outer_, &save);
-    while (pending.own_number == 0 && !pending_saves_.empty() &&
-           pending_saves_.front().number <= pending.number)
+    while (pending.own_number == 0 &&
+           std::ranges::count(pending_saves_, pending.number, &PendingSave::number) > 0)
         scheduler().block(&pending_saves_);
 }
 
@@ -199,11 +200,16 @@ void ThreadedServer::apply(std::uint64_t index, ww_bytes command) {
 }
 
 // Wakes the threads whose saves are durable, and tells the server of its last such background save.
-void ThreadedServer::on_saved(std::uint64_t number) {
-    ww_event event{sizeof(ww_event), WW_SAVED};
-    for (; !pending_saves_.empty() && pending_saves_.front().number <= number;
-         pending_saves_.pop_front())
-        event.id = std::max(event.id, pending_saves_.front().own_number);
+void ThreadedServer::on_saved(const ww_event& saved) {
+    ww_event event{sizeof(ww_event), WW_SAVED, saved.peer};
+    if (saved.peer == 0) event.id = std::exchange(overtaking_save_, 0);
+    const auto is_durable = [&saved](const PendingSave& pending) {
+        return saved.peer == 0 ? pending.number <= saved.id : pending.number == saved.id;
+    };
+    for (const PendingSave& pending : pending_saves_)
+        if (is_durable(pending)) event.id = std::max(event.id, pending.own_number);
+    std::erase_if(pending_saves_, is_durable);
+    if (saved.peer != 0) overtaking_save_ = std::max(overtaking_save_, event.id);
     scheduler().wake(&pending_saves_);
     if (event.id != 0) deliver(event);
 }

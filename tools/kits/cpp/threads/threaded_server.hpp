@@ -48,7 +48,7 @@ class ThreadedServer {
     void intend(const ww_save& change);
     void send(ww_message message);
     void apply(std::uint64_t index, ww_bytes command);
-    void on_saved(std::uint64_t number);
+    void on_saved(const ww_event& saved);
 
     const ww_raft& raft_;
     ww_harness outer_;
@@ -62,6 +62,7 @@ class ThreadedServer {
     std::map<std::uint32_t, Line> lines_;  // by peer; 0 is for the ends of saves
     std::deque<PendingSave> pending_saves_;
     std::uint64_t last_save_ = 0;
+    std::uint64_t overtaking_save_ = 0;  // the server hears of it again once the earlier ones end
 };
 
 }  // namespace ww::threads

@@ -70,6 +70,11 @@ class Host {
         harness_->restore(harness_, index, internal::bytes_of(state));
     }
 
+    // These return true if a fault makes the state machine fail this time. Ask where the library
+    // calls it, and return an error or throw. If you don't ask, the fault ends the process instead.
+    bool snapshot_fails() { return harness_->machine_fails(harness_, WW_SNAPSHOT) != 0; }
+    bool restore_fails() { return harness_->machine_fails(harness_, WW_RESTORE) != 0; }
+
     // Ends a request of Server::on_request(), unless refuse() does.
     void answer(RequestId request, const Response& response) {
         const ww_answer view{sizeof view, response.outcome, request,

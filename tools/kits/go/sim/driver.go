@@ -53,7 +53,7 @@ func (d *driver) Step(event ww.Event) {
 	case ww.Received:
 		d.receive(event.Peer, event.Data)
 	case ww.Saved:
-		d.saved(event.ID)
+		d.saved(event)
 	case ww.FileSynced:
 		d.disk.Synced(event)
 	case ww.PeerEnded:

@@ -39,9 +39,9 @@ type Node struct {
 
 	lastSubscriber uint64
 
-	term, votedFor uint64          // as last saved
-	lastSave       uint64          // the ID of the latest save
-	unsynced       []chan struct{} // one for each save that isn't durable yet; closed when it is
+	term, votedFor uint64     // as last saved
+	lastSave       uint64     // the ID of the latest save
+	unsynced       []openSave // the saves that aren't durable yet
 }
 
 // newNode returns the machine for one start. It converts the durations in the settings to the
@@ -88,7 +88,7 @@ func (n *Node) Save(save ww.Save) {
 	n.lastSave++
 	n.write(save, n.lastSave)
 	durable := make(chan struct{})
-	n.unsynced = append(n.unsynced, durable)
+	n.unsynced = append(n.unsynced, openSave{n.lastSave, durable})
 	<-durable
 }
 
@@ -107,12 +107,23 @@ func (n *Node) write(save ww.Save, id uint64) {
 	n.harness.Save(save)
 }
 
-// saved wakes the goroutines that wait for the save with this ID, or for an earlier one.
-func (n *Node) saved(id uint64) {
-	for n.lastSave-uint64(len(n.unsynced)) < id {
-		close(n.unsynced[0])
-		n.unsynced = n.unsynced[1:]
+// openSave is a save for which a goroutine waits, until its channel is closed.
+type openSave struct {
+	id      uint64
+	durable chan struct{}
+}
+
+// saved wakes the goroutines whose saves are durable now.
+func (n *Node) saved(event ww.Event) {
+	open := n.unsynced[:0]
+	for _, save := range n.unsynced {
+		if event.Covers(save.id) {
+			close(save.durable)
+		} else {
+			open = append(open, save)
+		}
 	}
+	n.unsynced = open
 }
 
 // Apply applies a committed command: each one once, and in order. An index of 0 means the next
@@ -132,6 +143,13 @@ func (n *Node) Restore(index uint64, state []byte) { n.harness.Restore(index, st
 
 // State returns the state for a snapshot. Apply must have got exactly the commands up to index.
 func (n *Node) State(index uint64) []byte { return n.harness.State(index) }
+
+// SnapshotFails returns true if a fault makes the state machine fail this snapshot. Ask where the
+// library calls it, and return an error. If you don't ask, the fault ends the process instead.
+func (n *Node) SnapshotFails() bool { return n.harness.SnapshotFails() }
+
+// RestoreFails is the same for loading a snapshot.
+func (n *Node) RestoreFails() bool { return n.harness.RestoreFails() }
 
 // Fail ends the run with a finding that has this reason.
 func (n *Node) Fail(reason string) { n.harness.Fail(reason) }

@@ -172,6 +172,20 @@ func (h *Harness) State(index uint64) []byte {
 	return answer.bytes()
 }
 
+// SnapshotFails returns true if a fault makes the state machine fail this snapshot. Ask where the
+// library calls it, and return an error. If you don't ask, the fault ends the process instead.
+func (h *Harness) SnapshotFails() bool { return h.machineFails(1) }
+
+// RestoreFails is the same for loading a snapshot.
+func (h *Harness) RestoreFails() bool { return h.machineFails(2) }
+
+func (h *Harness) machineFails(call uint64) bool {
+	h.out.begin('H').numbers(call).end()
+	h.Flush()
+	_, answer := h.pipe.read()
+	return answer.number() != 0
+}
+
 // Write adds a line to the trace, so a Harness can be the output of a logger. A NUL would end the
 // line, so it is escaped.
 func (h *Harness) Write(line []byte) (int, error) {

@@ -93,7 +93,7 @@ type EventKind uint64
 const (
 	Tick               EventKind = iota + 1 // the clock has reached Status.NextTick
 	Received                                // Peer has sent Data
-	Saved                                   // the save with this ID and all before it are on disk
+	Saved                                   // the save with this ID is on disk; see Covers
 	Propose                                 // append the command Data, or refuse this ID
 	Read                                    // serve the read with this ID, or refuse it
 	ChangeMembers                           // take a step towards Members()
@@ -116,6 +116,10 @@ type Event struct {
 	ID   uint64
 	Data []byte
 }
+
+// Covers returns true if this Saved says that the save with this ID is on disk. It speaks for all
+// earlier saves, too, unless its own has overtaken some of them, which NeedsOneLog rules out.
+func (e Event) Covers(save uint64) bool { return save == e.ID || (save < e.ID && e.Peer == 0) }
 
 // Members returns the target of ChangeMembers, and whether to reach it by joint consensus.
 func (e Event) Members() (target []Member, isJoint bool) {

@@ -177,6 +177,9 @@ const (
 	// NeedsDistinctTimes gives each event a later time than the one before, and rules out frozen
 	// clocks. It is for a library that names things after the time.
 	NeedsDistinctTimes
+	// NeedsOneLog makes all saves durable in order, for a library with one write-ahead log. Without
+	// it, the log, the term and vote, the snapshot, and the keys are separate files.
+	NeedsOneLog
 )
 
 // Settings is a set of the fields of Start that a Raft may or may not obey.
@@ -200,7 +203,7 @@ type Quorum struct{ Voters, ToElect, ToCommit uint64 }
 
 // write sends the hello, the frame `H` in tools/docs/formats.md.
 func (r Raft) write(out *writer) {
-	const pipeVersion, headerVersion = 1, 14
+	const pipeVersion, headerVersion = 1, 15
 	const labPartsShift = 60 // the flags of whitewater.h leave the highest bits of `supports` free
 	supports := uint64(r.Supports) | r.FinishedLabParts<<labPartsShift
 	if r.NextLabPartFails {

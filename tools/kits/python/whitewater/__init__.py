@@ -61,7 +61,8 @@ if sys.version_info < (3, 15):  # the modules below would fail with a syntax err
                       f"{sys.version.split()[0]}")
 
 from ._actions import (answer, apply, apply_delay, call, connect, fail, formed, leave, observe,
-                       refuse, report, restore, send, serve_read, state, take_snapshot, warn)
+                       refuse, report, restore, restore_fails, send, serve_read, snapshot_fails,
+                       state, take_snapshot, warn)
 from ._description import Needs, Obeys, Quorum, Raft, Supports, paired_term
 from ._disk import Disk, Entry, EntryKind, Save, Snapshot
 from ._message import Message, MessageKind
@@ -76,6 +77,7 @@ __all__ = [
     "Change", "Disk", "Entry", "EntryKind", "Members", "Message", "MessageKind", "Needs", "Obeys",
     "Outcome", "Quorum", "Raft", "Request", "RequestKind", "Role", "Save", "Server", "Snapshot",
     "Start", "Status", "Supports", "Watch", "answer", "apply", "apply_delay", "call", "connect",
-    "fail", "formed", "leave", "observe", "paired_term", "refuse", "report", "restore", "search",
-    "send", "serve", "serve_read", "state", "take_snapshot", "warn",
+    "fail", "formed", "leave", "observe", "paired_term", "refuse", "report", "restore",
+    "restore_fails", "search", "send", "serve", "serve_read", "snapshot_fails", "state",
+    "take_snapshot", "warn",
 ]

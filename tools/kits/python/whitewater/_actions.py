@@ -106,6 +106,21 @@ def restore(index: int, state: bytes) -> None:
     act(b"L", checked.index("the index", index), checked.data("the state", state))
 
 
+def snapshot_fails() -> bool:
+    """Returns True if a fault makes the state machine fail this snapshot.
+
+    Ask where your Raft calls it, and raise. If you don't ask, the fault ends the process instead.
+    """
+    act(b"H", pack(1))
+    return bool(pipe.read()[1].number())
+
+
+def restore_fails() -> bool:
+    """Does the same as snapshot_fails() for loading a snapshot."""
+    act(b"H", pack(2))
+    return bool(pipe.read()[1].number())
+
+
 def answer(id: int, outcome: Outcome, value: bytes = b"", index: int = 0) -> None:
     """Answers a request. `value` is what a get has found, and `index` that of a write's entry."""
     act(b"W", checked.constant("the outcome", outcome, Outcome), checked.number("the ID", id),

@@ -66,6 +66,7 @@ class Needs(Flag):
     NEW_PROCESS = 1 << 7
     THREE_VOTERS = 1 << 8
     DISTINCT_TIMES = 1 << 9
+    ONE_LOG = 1 << 10
 
 
 class Obeys(Flag):

@@ -1,7 +1,8 @@
 """A server's disk, which holds a term, a vote, a log, a snapshot, and keys of your own.
 
-Reads see each save at once, but a crash loses the saves that weren't durable yet. Saves become
-durable in order, and each is all or nothing:
+Reads see each save at once, but a crash loses the saves that weren't durable yet. The log, the term
+and vote, the snapshot, and the keys are separate files. So only saves that share one become durable
+in order, unless you declare Needs.ONE_LOG. Each is all or nothing:
 
     disk.save(term=3, voted_for=2)  # the whole server waits
     await disk.save(first_index=7, entries=[ww.Entry(3, command)], wait=False)  # only this task
@@ -152,7 +153,7 @@ class Disk:
              snapshot: Snapshot | None = None, keeps_log: bool = False, compact_index: int = 0,
              keys: Mapping[str, bytes] | None = None, wait: bool = True,
              snapshot_members: Members | None = None) -> Save:
-        """Writes all of the given parts or none. Saves become durable in order.
+        """Writes all of the given parts or none.
 
         entries: replace the log from `first_index` on. Without entries, that truncates it. A gap
             before them raises IndexError, unless a snapshot covers it.
@@ -225,10 +226,11 @@ class Disk:
             self._first = min(self._first, uncovered)
         self._entries += entries[max(0, self._first - index):]
 
-    def _finish_saves(self, last_id: int) -> Iterable[Save]:
-        while self._pending and self._pending[0]._id <= last_id:
-            self._pending[0]._done.set()
-            yield self._pending.popleft()
+    def _finish_saves(self, first_id: int, last_id: int) -> Iterable[Save]:
+        for save in [save for save in self._pending if first_id <= save._id <= last_id]:
+            self._pending.remove(save)
+            save._done.set()
+            yield save
 
 
 writable: Disk | None = None  # the disk of the server that is running

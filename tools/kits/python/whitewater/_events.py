@@ -28,7 +28,7 @@ def step(nodes: dict[int, Node], fields: Fields) -> None:
             case 2:  # WW_MESSAGE
                 node.network.receive(peer, data)
             case 3:  # WW_SAVED
-                for save in node.start.disk._finish_saves(id):
+                for save in node.start.disk._finish_saves(id if peer else 0, id):
                     invoke("saved", save)
             case 4:  # WW_PROPOSE
                 invoke("propose", id, data)

@@ -2,7 +2,7 @@
 
 use std::ffi::{CString, c_char, c_void};
 
-pub const HEADER_VERSION: u32 = 14;
+pub const HEADER_VERSION: u32 = 15;
 
 /// The ID of a client's proposal, read, or request.
 pub type RequestId = u64;
@@ -276,6 +276,7 @@ pub struct Harness {
     pub answer: unsafe extern "C-unwind" fn(*mut Self, &Answer),
     pub observe: unsafe extern "C-unwind" fn(*mut Self, &Observation),
     pub formed: unsafe extern "C-unwind" fn(*mut Self),
+    pub machine_fails: unsafe extern "C-unwind" fn(*mut Self, u32) -> u32,
 }
 
 #[repr(C)]

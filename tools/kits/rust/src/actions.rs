@@ -40,6 +40,22 @@ pub fn state(index: u64) -> Vec<u8> {
     act(|h| unsafe { ((*h).state)(h, index).view().to_vec() })
 }
 
+/// Returns true if a fault makes the state machine fail this snapshot. Ask where the library calls
+/// it, and return an error. If you don't ask, the fault ends the process instead.
+pub fn snapshot_fails() -> bool {
+    machine_fails(1)
+}
+
+/// Does the same as [`snapshot_fails`] for loading a snapshot.
+pub fn restore_fails() -> bool {
+    machine_fails(2)
+}
+
+fn machine_fails(call: u32) -> bool {
+    // SAFETY: The harness checks the number.
+    act(|h| unsafe { ((*h).machine_fails)(h, call) != 0 })
+}
+
 /// Asks for [`Event::SnapshotTaken`](crate::Event::SnapshotTaken), for this index or a later one.
 pub fn take_snapshot(index: u64) {
     // SAFETY: The harness checks the index.

@@ -193,6 +193,8 @@ flags! {
         THREE_VOTERS = 256,
         /// Each event has a later time than the one before, and no clock freezes.
         DISTINCT_TIMES = 512,
+        /// All saves become durable in order, because the library has one write-ahead log.
+        ONE_LOG = 1024,
     }
 }
 

@@ -18,7 +18,8 @@ pub enum Event {
     Message { from: u64, data: Vec<u8> },
     /// The data that another server passed to [`call`](crate::call) has arrived.
     Call { from: u64, data: Vec<u8>, reply: Reply },
-    /// This save and all earlier ones are durable.
+    /// This save is durable, and so are the earlier ones of its parts. [`SaveId::is_durable`] tells
+    /// about the others. With `Needs::ONE_LOG`, all earlier saves are durable.
     Saved(SaveId),
     /// Append the command and [`apply`](crate::apply) it once it is committed, or
     /// [`refuse`](crate::refuse) it.

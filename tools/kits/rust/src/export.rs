@@ -127,9 +127,9 @@ impl<S: Server> Instance<S> {
         self.node.apply_delay_us.set(event.apply_delay_us);
         self.run(event.now_us, |node, server| {
             // SAFETY: `event` is the argument of the harness's current call.
-            let event = unsafe { Event::from_abi(event) };
+            let (event, peer) = (unsafe { Event::from_abi(event) }, event.peer);
             if let Event::Saved(save) = event {
-                node.disk.borrow_mut().mark_durable(save.0);
+                node.disk.borrow_mut().mark_durable(if peer == 0 { 0 } else { save.0 }..=save.0);
             }
             server.as_mut().expect("it has started").step(event);
         });

@@ -125,7 +125,7 @@ pub mod task;
 pub use abi::{Quorum, RequestId};
 pub use actions::{
     apply, apply_delay, fail, formed, is_recorded, leave, log, random, random_between, refuse,
-    restore, serve_read, state, take_snapshot,
+    restore, restore_fails, serve_read, snapshot_fails, state, take_snapshot,
 };
 pub use async_server::{Async, AsyncServer};
 pub use calls::{Call, call};

@@ -297,6 +297,7 @@ void SideBySideAdapter::call(Server& server, const std::function<void()>& change
     // The old version gets the state that the changed one got in this call. If the changed one
     // didn't ask for a state, the versions differ anyway.
     server.base_watcher->latest_state = std::exchange(server.change_watcher->latest_state, {});
+    server.base_watcher->failed_calls = std::exchange(server.change_watcher->failed_calls, 0);
     if (!call_catching_crash(base, call_.base))
         status_of(base_.adapter, server.base, *server.base_watcher);
 

@@ -1,6 +1,7 @@
 //! The kit's copy of a server's disk, which answers all reads.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 use std::task::Waker;
 
 use super::entry::{Entry, Snapshot};
@@ -15,7 +16,8 @@ pub(crate) struct Disk {
     pub keys: BTreeMap<String, Vec<u8>>,
     /// The ID of the latest save that was begun without blocking.
     pub last_begun: u64,
-    pub last_durable: u64,
+    /// The IDs of the saves that aren't durable yet.
+    pub open_saves: BTreeSet<u64>,
     /// The tasks that await a save, each with the ID of that save.
     pub waiters: Vec<(u64, Waker)>,
     /// Makes `Save::begin` block the whole server, as `Save::sync` does. It is set while an async
@@ -44,10 +46,9 @@ impl Disk {
         }
     }
 
-    /// Notes that all saves up to this ID are durable, and wakes the tasks that await them.
-    pub fn mark_durable(&mut self, save: u64) {
-        self.last_durable = save;
-        self.waiters.iter().filter(|(id, _)| *id <= save).for_each(|it| it.1.wake_by_ref());
-        self.waiters.retain(|(id, _)| *id > save);
+    /// Notes that the saves with these IDs are durable, and wakes the tasks that await them.
+    pub fn mark_durable(&mut self, saves: RangeInclusive<u64>) {
+        self.open_saves.retain(|id| !saves.contains(id));
+        self.waiters.extract_if(.., |(id, _)| saves.contains(id)).for_each(|it| it.1.wake());
     }
 }

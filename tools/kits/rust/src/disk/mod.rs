@@ -1,7 +1,7 @@
 //! The server's disk, which holds a term, a vote, a log, a snapshot, and keys of your own.
 //!
 //! A [`Save`] writes to it. Reads see each save at once, as with a file, but a crash loses those
-//! that weren't durable yet. Saves become durable in order, and each is all or nothing. Indexes
+//! that weren't durable yet. Each [`Save`] is all or nothing. Indexes
 //! count from 1. The functions act for the running server, and panic if there is none. So your
 //! library's storage trait needs no state of its own:
 //!

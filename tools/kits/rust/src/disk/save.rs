@@ -10,7 +10,9 @@ use crate::node;
 use crate::status::Member;
 use crate::task::waits::Wait;
 
-/// One write, all or nothing. Saves become durable in order, and a crash can fall between two.
+/// One write, all or nothing. A crash can fall between two. The log, the term and vote, the
+/// snapshot, and the keys are separate files, so only saves that share one become durable in order,
+/// unless you declare `Needs::ONE_LOG`.
 ///
 /// ```
 /// use whitewater::disk::{Entry, Save};
@@ -103,6 +105,7 @@ impl Save {
                 return SaveId::default();
             }
             disk.last_begun += 1;
+            disk.open_saves.insert(disk.last_begun);
             SaveId(disk.last_begun)
         })
     }
@@ -187,7 +190,7 @@ pub struct SaveId(pub(crate) u64);
 impl SaveId {
     /// Returns true if the disk has said that no crash can lose this save.
     pub fn is_durable(self) -> bool {
-        node::with(|node| self.0 <= node.disk.borrow().last_durable)
+        node::with(|node| !node.disk.borrow().open_saves.contains(&self.0))
     }
 }
 

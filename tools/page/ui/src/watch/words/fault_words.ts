@@ -71,6 +71,8 @@ const phrases = new Map<string, Phrases>(Object.entries<Phrases>({
     applyMends,
   ],
   apply_mends: [applyMends],
+  snapshot_fails_once: [verbFor('will fail to take a snapshot', 'will fail to take a snapshot')],
+  restore_fails_once: [verbFor('will fail to load a snapshot', 'will fail to load a snapshot')],
 
   clock_step: [
     clock('jump', ({ by }) => ` ${durationWords(Math.abs(by))} ${by < 0 ? 'back' : 'ahead'}`),

@@ -1,11 +1,10 @@
 package whitewater;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import whitewater.internal.Frame;
@@ -23,8 +22,8 @@ final class DiskState {
   Snapshot snapshot;
 
   private final List<Entry> entries;
-  private final Queue<Runnable> waiting = new ArrayDeque<>();
-  private long lastDurable;
+  private final NavigableMap<Long, Runnable> waiting = new TreeMap<>();
+  private long lastBegun;
 
   DiskState(Frame boot) {
     term = boot.number();
@@ -80,15 +79,15 @@ final class DiskState {
 
   /** Queues the callback of a save in the background, and returns the save's ID. */
   long beginSave(Runnable whenDurable) {
-    waiting.add(whenDurable);
-    return lastDurable + waiting.size();
+    waiting.put(++lastBegun, whenDurable);
+    return lastBegun;
   }
 
-  /** Passes the callbacks of all saves up to this ID to the executor, because they are durable. */
-  void saved(long id, Consumer<Runnable> executor) {
-    for (; lastDurable < id; lastDurable++) {
-      executor.accept(waiting.remove());
-    }
+  /** Passes the callbacks of these saves to the executor, because they are durable. */
+  void saved(long firstId, long lastId, Consumer<Runnable> executor) {
+    Map<Long, Runnable> durable = waiting.subMap(firstId, true, lastId, true);
+    durable.values().forEach(executor);
+    durable.clear();
   }
 
   private int position(long index) {

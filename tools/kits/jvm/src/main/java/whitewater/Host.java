@@ -149,6 +149,19 @@ public final class Host {
     guard.act(new Frame('L').put(index).put(state));
   }
 
+  /**
+   * Returns true if a fault makes the state machine fail this snapshot. Ask where the library calls
+   * it, and throw. If you don't ask, the fault ends the process instead.
+   */
+  public boolean snapshotFails() {
+    return guard.ask(new Frame('H').put(1)).number() != 0;
+  }
+
+  /** Does the same as {@link #snapshotFails} for loading a snapshot. */
+  public boolean restoreFails() {
+    return guard.ask(new Frame('H').put(2)).number() != 0;
+  }
+
   /** Answers a request, with the value that a get has found, or the index of a write, or 0. */
   public void answer(long id, Request.Outcome outcome, byte[] value, long index) {
     byte[] found = value == null ? new byte[0] : value;

@@ -74,7 +74,7 @@ final class Incarnation {
     host.applyDelayMicros = frame.number();
     switch (event) {
       case MESSAGE -> host.network.deliver(peer, data, server);
-      case SAVED -> disk.saved(id, task -> host.timers.add(0, task));
+      case SAVED -> disk.saved(peer == 0 ? 0 : id, id, task -> host.timers.add(0, task));
       case PROPOSE -> server.propose(id, data.rest());
       case READ -> server.read(id);
       case CHANGE_MEMBERS -> server.changeMembers(data.list(Member::read), isJoint);

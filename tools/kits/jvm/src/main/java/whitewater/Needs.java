@@ -24,5 +24,7 @@ public enum Needs {
   /** No configuration has only one or two voters. */
   THREE_VOTERS,
   /** Each event has a later time than the one before, and no clock freezes. */
-  DISTINCT_TIMES
+  DISTINCT_TIMES,
+  /** All saves become durable in order, because the library has one write-ahead log. */
+  ONE_LOG
 }

@@ -6,8 +6,10 @@ import java.util.TreeMap;
 import whitewater.internal.Frame;
 
 /**
- * A write to the {@link Disk}, which takes effect as a whole or not at all. Saves become durable in
- * order. Within one, the snapshot comes first, then the compaction, and then the entries.
+ * A write to the {@link Disk}, which takes effect as a whole or not at all. Within one, the
+ * snapshot comes first, then the compaction, and then the entries. The log, the term and vote, the
+ * snapshot, and the keys are separate files, so only saves that share one become durable in order,
+ * unless you declare {@link Needs#ONE_LOG}.
  *
  * <pre>{@code
  * long id = disk.save().append(index, entries).key("commit", commit).begin();
