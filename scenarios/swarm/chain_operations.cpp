@@ -183,14 +183,18 @@ void reboot(Chain& chain) {
 void reboot_halfway(Chain& chain) {
     Script& script = chain.script;
     const std::string who = chain.target(30);
-    const std::string_view moment =
-        script.draw().any_of({"before sync", "after sync", "before send", "after send"});
-    const std::uint32_t nth = script.draw().any_of({1U, 1U, 2U, 3U});
+    const std::string_view moment = script.draw().any_of(
+        {"before sync", "after sync", "before send", "after send", "keeping before write"});
+    // A crash before a later write falls between two saves, often of one event.
+    const std::uint32_t nth =
+        script.draw().any_of({1U, 1U, 2U, 3U}) + (moment.ends_with("write") ? 1 : 0);
     script.add("crash {} {} #{} for {}", who, moment, nth, chain.trips(3));
 }
 
 void take_snapshot(Chain& chain) {
     const std::string who = chain.happens(40) ? chain.all_servers() : chain.server(60);
+    if (chain.dials["machines fail"].one_in(3) && chain.happens(50))
+        chain.script.fail_state_machine(chain.server(20));
     chain.script.add("snapshot {}", who);
 }
 

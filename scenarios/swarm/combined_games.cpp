@@ -197,7 +197,10 @@ void leave_change_open(Script& script) {
 // is then cut off. Both sides get a write, and only one may commit it. With the voters n1 n2 n3,
 // adding n4 and n5 allows two disjoint majorities: n2 n3 of the old voters, and n1 n4 n5 of the
 // new. With five voters, removing two allows n3 n4 n5 and n1 n2.
-void campaign_with_old_members(Script& script) {
+//
+// A rival keeps the old voters because its state machine is slow, or because a crash spares the
+// entries of the changes, but not the commit index that came with them.
+void campaign_with_old_members(Script& script, bool applies_late) {
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
@@ -213,16 +216,22 @@ void campaign_with_old_members(Script& script) {
         script.random_superset({}, rivals - NodeSet::of(slow), changes - added.size());
     if ((old_voters - removed).size() < script.fewest_voters()) return;
     const Duration time_per_change = two_digits(script.round() * 8);
+    const bool crashes = !applies_late || script.draw().one_in(2);
     // The delay outlasts all changes and the election after them. A Raft that adopts a
     // configuration only when it applies the entry keeps the old voters that long.
-    script.add("apply {} slow by {}", names_of(rivals),
-               to_text(time_per_change * changes + script.timeout() * 8));
+    if (crashes)
+        script.add("await converged within {}\ncrash {}", to_text(script.timeout()), name_of(slow));
+    else
+        script.add("apply {} slow by {}", names_of(rivals),
+                   to_text(time_per_change * changes + script.timeout() * 8));
     for (const NodeId id : added | removed) {
         script.add("{} {} for {}", added.contains(id) ? "add" : "remove", name_of(id),
                    to_text(time_per_change));
         script.wait(time_per_change);
     }
+    if (crashes) script.restart_halfway(slow);
     script.add("partition {} | {}", names_of(rivals), names_of(script.servers() - rivals));
+    if (crashes) script.add("restart {} just in case", name_of(slow));
     script.write(first, Script::Answer::awaited);
     script.wait(script.timeout() * 3);
     script.write(slow, Script::Answer::awaited);

@@ -92,6 +92,10 @@ class Script {
     // Ends all faults but those of clocks.
     void repair();
     void reboot(NodeSet who);
+    // Restarts a server, and crashes it again between two of the saves with which it catches up.
+    void restart_halfway(NodeId id);
+    // Lets the next snapshot or restore of these servers fail, if the Raft has such calls.
+    void fail_state_machine(const std::string& who);
     // Delays the syncs that the server begins within the next round trip.
     void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
@@ -147,9 +151,9 @@ void play_single_fault(Script& script);
 // Writes steps for a fresh cluster that crash and disturb a guest's own storage code.
 void play_against_stores(Script& script);
 
-// Changes the members of a fresh cluster several times, but a majority of the old voters applies
-// none of that. They are then cut off from the leader, which keeps a majority of the new ones.
-void campaign_with_old_members(Script& script);
+// Changes the members of a fresh cluster several times, but some of the old voters apply none of
+// that. A majority of those is then cut off from the leader, which keeps one of the new voters.
+void campaign_with_old_members(Script& script, bool applies_late);
 
 // Ends the script with a write whose messages are lost, so the leader must resend them by itself.
 void lose_last_write(Script& script);

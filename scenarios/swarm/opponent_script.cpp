@@ -112,6 +112,20 @@ void Script::reboot(NodeSet who) {
             draw().one_in(4) ? "" : "losing");
 }
 
+// One message brings all that the server has missed, so it may save a term, a snapshot, entries,
+// and a commit index for one event. `keeping` spares the first of them, even if they don't block.
+void Script::restart_halfway(NodeId id) {
+    const std::uint32_t write = draw().any_of({2U, 2U, 2U, 3U, 4U});
+    add("restart {0} just in case\ncrash {0} keeping before write #{1} just in case\n"
+        "await {0} is down within {2}",
+        name_of(id), write, to_text(two_digits(round() * 4)));
+}
+
+void Script::fail_state_machine(const std::string& who) {
+    if (may_use(Feature::snapshots) && can_meet(step_row("failing state machine"), missing_))
+        add("apply {} fails {} once just in case", who, draw().any_of({"snapshot", "restore"}));
+}
+
 void Script::delay_syncs(NodeId id, Duration by) {
     add("disk {} slow by {} for {}", name_of(id), to_text(by), to_text(trip()));
 }

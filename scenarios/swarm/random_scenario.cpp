@@ -201,6 +201,18 @@ Script game_with_purged_log(const Draws& draws, Swarm swarm, std::uint64_t seed)
     return script;
 }
 
+// The game needs two servers to add, and none of its steps may hide what it is after.
+Script game_with_old_members(const Draws& draws, Swarm swarm, std::uint64_t seed) {
+    Setup& base = swarm.base.setup;
+    if (claim(swarm, Setting::nodes)) base.nodes = draws.any_of({3U, 3U, 3U, 4U, 5U});
+    if (base.machines() + 7 <= max_nodes && claim(swarm, Setting::spares))
+        base.spares = draws["spares"].any_of({0U, 1U, 2U, 2U, 2U});
+    swarm.fixed.insert(Setting::liveness);
+    Script script = script_with_all_features(draws, swarm, seed);
+    campaign_with_old_members(script, swarm.applies_late);
+    return script;
+}
+
 // More servers would only cost time. Large values in tiny chunks would, too.
 Script game_against_stores(const Draws& draws, Swarm swarm, std::uint64_t seed) {
     Setup& base = swarm.base.setup;
@@ -291,12 +303,7 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
     Setup setup = setup_for_opponent(draws, swarm);
     setup.seed = seed;
     Script script(draws["game"], setup, unused_features(draws, swarm));
-    const bool may_have_old_members =
-        swarm.applies_late && script.may_use(Feature::membership) && setup.nodes >= 3;
-    if (may_have_old_members && draws["old members"].one_in(12))
-        campaign_with_old_members(script);
-    else
-        play_game(script);
+    play_game(script);
     return with_ending(std::move(script), draws, swarm);
 }
 
@@ -352,6 +359,10 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (!can_meet(step_row("elect"), swarm.missing)) return chaos(draws, swarm, seed);
     if (can_purge_for_newcomer(swarm) && draws["purges for newcomer"].one_in(24))
         return game_of(game_with_purged_log(draws["purged log"], swarm, seed));
+    const bool has_rivals = !swarm.fixed.contains(Setting::nodes) || swarm.base.setup.nodes >= 3;
+    if (is_for_guest(swarm) && supports(swarm, Feature::membership) && has_rivals &&
+        draws["old members"].one_in(24))
+        return game_of(game_with_old_members(draws["old members"], swarm, seed));
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);
     const bool is_alone = swarm.fixed.contains(Setting::nodes) && swarm.base.setup.nodes == 1;

@@ -41,6 +41,10 @@ class FaultDraw {
         if (setup_.raft.session_expiry > 0) add_often("drop reply 10%..30%", timeout_ * 2);
         std::string text;
         if (!clauses_.empty()) text = fmt::format("chaos for {}\n{}", to_text(lasting), clauses_);
+        if (has_many_snapshots(setup_) && may_draw("failing state machine") &&
+            draws_["machines fail"].one_in(3))
+            text += fmt::format("apply all fails {} once just in case\n",
+                                draws_["machines fail"].any_of({"snapshot", "restore"}));
         if (draws_["aimed"].one_in(4)) return text + aimed_crashes(draws_["aimed"], lasting);
         return text + fmt::format("wait {}\n", to_text(lasting));
     }

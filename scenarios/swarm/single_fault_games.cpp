@@ -47,6 +47,20 @@ class SingleFault {
         ask(leader_);
     }
 
+    // Disturbs a server while it catches up on entries, a snapshot, or new members. It crashes
+    // between two saves, or its state machine fails.
+    void interrupt_catching_up() {
+        const bool machine_fails = draws_["machine fails"].one_in(2);
+        if (machine_fails) script_.fail_state_machine(names_of(script_.servers()));
+        leave_peer_behind();
+        if (!machine_fails) {
+            script_.add("crash {} just in case", name_of(peer_));
+            script_.restart_halfway(peer_);
+            script_.add("restart {} just in case", name_of(peer_));
+        }
+        (this->*draw_task())();
+    }
+
     // Isolates a server during a change of members, so that it and the others disagree about the
     // members.
     void cut_off_during_a_change() {
@@ -184,6 +198,7 @@ void play_single_fault(Script& script) {
     script.elect(script.one_of(NodeSet::first(setup.nodes)));
     write_to(script.servers(), 1, script);
     std::vector faults(7, &SingleFault::lose_one_message);
+    faults.insert(faults.end(), 3, &SingleFault::interrupt_catching_up);
     if (script.may_use(Feature::membership))
         faults.insert(faults.end(), 3, &SingleFault::cut_off_during_a_change);
     if (setup.nodes >= 3 && setup.nodes + setup.learners >= 4)
