@@ -1,5 +1,6 @@
 package microraft;
 
+import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
 import io.microraft.RaftNodeStatus;
 import io.microraft.RaftRole;
@@ -9,6 +10,7 @@ import io.microraft.exception.RaftException;
 import io.microraft.impl.RaftNodeImpl;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import whitewater.Host;
 import whitewater.Member;
 import whitewater.Needs;
@@ -23,8 +25,10 @@ public final class Adapter implements Server {
   private static final int MOST_VOTERS = 63;
 
   private final Host host;
+  private final Store store;
   private final RaftNodeImpl node;
   private final Statuses statuses;
+  private final Limits limits;
 
   /** Describes the library, and runs its servers. */
   public static void main(String[] arguments) {
@@ -36,7 +40,8 @@ public final class Adapter implements Server {
             .supports(Supports.MEMBERSHIP, Supports.LEARNERS, Supports.LEARNERS_NEVER_STAND)
             .supports(Supports.ALWAYS_PRE_VOTE, Supports.ALWAYS_CHECK_QUORUM)
             .needs(Needs.NEW_IDS, Needs.NO_DEMOTION)
-            .obeys(Obeys.BATCH, Obeys.CHUNK);
+            .obeys(Obeys.BATCH, Obeys.CHUNK)
+            .handles(Machine::isInjected);
     // With 4 voters, the library needs 3 to elect, but only 2 to commit. That is safe, because any
     // 3 include one of the 2.
     for (int voters = 4; voters <= MOST_VOTERS; voters += 2) {
@@ -49,12 +54,13 @@ public final class Adapter implements Server {
 
   private Adapter(Host host) {
     this.host = host;
+    store = new Store(host);
     node =
         (RaftNodeImpl)
             Recovery.builderFor(host)
                 .setGroupId(Decoder.GROUP)
                 .setConfig(Options.config(host.start()))
-                .setStore(new Store(host))
+                .setStore(store)
                 .setTransport(new Sender(host))
                 .setStateMachine(new Machine(host, this::reportCommittedChange))
                 .setExecutor(new Tasks(host))
@@ -62,6 +68,7 @@ public final class Adapter implements Server {
                 .setRandom(host.random())
                 .build();
     statuses = new Statuses(node.state());
+    limits = new Limits(host, node);
     node.start();
   }
 
@@ -89,6 +96,9 @@ public final class Adapter implements Server {
   public void idle() {
     if (node.getStatus() == RaftNodeStatus.TERMINATED) {
       host.leave();
+    } else {
+      store.writeBehind();
+      limits.checkLog();
     }
   }
 
@@ -102,10 +112,18 @@ public final class Adapter implements Server {
     node.replicate(command).exceptionally(failure -> refuseAfter(id, failure));
   }
 
+  /**
+   * Begins a read. It is served from the state that its query has seen, because the library itself
+   * must wait for the read's index.
+   */
   @Override
   public void read(long id) {
-    node.query(Machine.Marker.QUERY, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty())
-        .thenAccept(result -> host.serveRead(id, result.getCommitIndex()))
+    CompletableFuture<Ordered<Long>> query =
+        node.query(
+            Machine.Marker.QUERY, QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty());
+    limits.count(query);
+    query
+        .thenAccept(seen -> host.serveRead(id, seen.getResult()))
         .exceptionally(wrapper -> refuseAfter(id, wrapper.getCause()));
   }
 

@@ -2,7 +2,9 @@ package microraft;
 
 import io.microraft.QueryPolicy;
 import io.microraft.impl.RaftNodeImpl;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.Random;
 import whitewater.Host;
 import whitewater.Raft;
 
@@ -18,21 +20,22 @@ record Operations(Host host, RaftNodeImpl node) {
   }
 
   void begin(String name, long random) {
-    long index = node.state().commitIndex() + Math.floorMod(random, MOST_ENTRIES_AHEAD + 1);
+    var choices = new Random(random);
+    long index = node.state().commitIndex() + choices.nextInt(MOST_ENTRIES_AHEAD + 1);
+    long least = choices.nextInt(5) == 0 ? 0 : index;
+    Duration timeout = choices.nextBoolean() ? Duration.ZERO : host.start().electionTimeoutMin();
     switch (name) {
-      case "lease-query" -> query(QueryPolicy.LEADER_LEASE, index);
-      case "local-query" -> query(QueryPolicy.EVENTUAL_CONSISTENCY, index);
-      case "wait-for" ->
-          node.waitFor(index, host.start().electionTimeoutMin())
-              .thenRun(() -> requireApplied(index));
+      case "lease-query" -> query(QueryPolicy.LEADER_LEASE, least, timeout);
+      case "local-query" -> query(QueryPolicy.EVENTUAL_CONSISTENCY, least, timeout);
+      case "wait-for" -> node.waitFor(least, timeout).thenRun(() -> requireApplied(least));
       case "report" ->
           node.getReport().thenAccept(report -> host.log(report.getResult().toString()));
       default -> throw new IllegalArgumentException(name);
     }
   }
 
-  private void query(QueryPolicy policy, long index) {
-    node.query(Machine.Marker.QUERY, policy, Optional.of(index), Optional.empty())
+  private void query(QueryPolicy policy, long index, Duration timeout) {
+    node.query(Machine.Marker.QUERY, policy, Optional.of(index), Optional.of(timeout))
         .thenRun(() -> requireApplied(index));
   }
 

@@ -19,9 +19,17 @@ final class Options {
     raft.option("conflicting-log", "dropped", "kept");
     // The role in which a new voter begins.
     raft.option("joins-as", "learner", "voter");
+    // Whether the store commits all changes at once, or in the several writes that RaftStore allows.
+    raft.option("writes", "transaction", "split");
+    // Whether a call from outside runs at once, or waits in the executor's queue.
+    raft.option("executor", "at-once", "queued");
+    // Whether the transport calls each server reachable, or guesses.
+    raft.option("reachability", "always", "guessed");
+    // For how many election timeouts further snapshots fail after one has, as on a full disk.
+    raft.option("snapshot-outage", "0", "3");
     // This option and the following ones are fields of RaftConfig.
     raft.option("chunks-from-followers", "on", "off");
-    raft.option("max-pending", "5000", "100", "10");
+    raft.option("max-pending", "5000", "100", "10", "1");
   }
 
   static RaftConfig config(Start start) {

@@ -32,7 +32,8 @@ record Sender(Host host) implements Transport {
 
   @Override
   public boolean isReachable(RaftEndpoint server) {
-    return true; // the library's interface allows a guess about reachability
+    // The library's interface allows a guess.
+    return host.start().option("reachability").equals("always") || host.random().nextBoolean();
   }
 
   /** Returns a message's text, without the fields that a trace shows anyway. */

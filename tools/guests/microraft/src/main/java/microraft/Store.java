@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import whitewater.Entry;
 import whitewater.Host;
 import whitewater.Member;
@@ -19,8 +20,11 @@ import whitewater.Save;
 import whitewater.Snapshot;
 
 /**
- * A store with one open transaction, like RaftSqliteStore. Each method that flushes commits all
- * earlier changes at once, and a crash loses everything since.
+ * A store whose changes are sure to be durable only after a flush.
+ *
+ * <p>By default, it has one open transaction, like RaftSqliteStore, so each method that flushes
+ * commits all earlier changes at once. With split writes, it promises only what RaftStore asks for:
+ * saving a term flushes nothing else, and a flush takes several writes.
  *
  * <p>The chunks of an incomplete snapshot stay in memory, because a restart would discard them.
  */
@@ -29,6 +33,7 @@ final class Store implements RaftStore {
   static final String INITIAL_MEMBERS = "initial-members";
 
   private final Host host;
+  private final boolean isSplit;
   private final Map<Long, SortedMap<Integer, Object>> chunksByIndex = new HashMap<>();
   private long snapshotIndex;
   private boolean isSnapshotDeleted;
@@ -37,29 +42,37 @@ final class Store implements RaftStore {
   private final List<Entry> tail = new ArrayList<>();
   private long tailIndex;
   private Save transaction;
+  private Save snapshotFile; // only with split writes, and null if no snapshot waits
 
   Store(Host host) {
     this.host = host;
+    isSplit = host.start().option("writes").equals("split");
     snapshotIndex = host.disk().snapshot().map(Snapshot::index).orElse(0L);
     transaction = host.disk().save();
   }
 
   @Override
   public void persistAndFlushLocalEndpoint(RaftEndpointPersistentState local) {
-    transaction.key(IS_VOTING, new Encoder().flag(local.isVoting()).finish());
-    flush();
+    persistAndFlush(save -> save.key(IS_VOTING, new Encoder().flag(local.isVoting()).finish()));
   }
 
   @Override
   public void persistAndFlushInitialGroupMembers(RaftGroupMembersView members) {
-    transaction.key(INITIAL_MEMBERS, new Encoder().view(members).finish());
-    flush();
+    persistAndFlush(save -> save.key(INITIAL_MEMBERS, new Encoder().view(members).finish()));
   }
 
   @Override
   public void persistAndFlushTerm(RaftTermPersistentState state) {
-    transaction.vote(state.getTerm(), Endpoint.idOf(state.getVotedFor()));
-    flush();
+    persistAndFlush(save -> save.vote(state.getTerm(), Endpoint.idOf(state.getVotedFor())));
+  }
+
+  private void persistAndFlush(UnaryOperator<Save> change) {
+    if (isSplit) {
+      change.apply(host.disk().save()).sync();
+    } else {
+      change.apply(transaction);
+      flush();
+    }
   }
 
   /** Adds entries. Older versions of the interface have only {@link #persistLogEntry}. */
@@ -101,8 +114,8 @@ final class Store implements RaftStore {
     if (chunks.size() == chunk.getSnapshotChunkCount() && chunk.getIndex() > snapshotIndex) {
       byte[] members = new Encoder().view(chunk.getGroupMembersView()).finish();
       complete(
-          new Snapshot(chunk.getIndex(), chunk.getTerm(), Machine.join(chunks.values()), members));
-      transaction.snapshotMembers(listed(chunk.getGroupMembersView()));
+          new Snapshot(chunk.getIndex(), chunk.getTerm(), Machine.join(chunks.values()), members),
+          listed(chunk.getGroupMembersView()));
     }
   }
 
@@ -112,11 +125,12 @@ final class Store implements RaftStore {
         .toList();
   }
 
-  private void complete(Snapshot snapshot) {
+  private void complete(Snapshot snapshot, List<Member> members) {
     snapshotIndex = snapshot.index();
     isSnapshotDeleted = false;
     chunksByIndex.keySet().removeIf(index -> index <= snapshotIndex);
-    transaction.snapshotBesideLog(snapshot);
+    snapshotFile = isSplit ? host.disk().save() : null;
+    (isSplit ? snapshotFile : transaction).snapshotBesideLog(snapshot).snapshotMembers(members);
     boolean conflicts =
         host.disk().entry(snapshotIndex).filter(last -> last.term() != snapshot.term()).isPresent();
     if (conflicts && host.start().option("conflicting-log").equals("dropped")) {
@@ -137,12 +151,40 @@ final class Store implements RaftStore {
       // longer has the entries that the snapshot covered.
       host.fail("it deleted its latest snapshot");
     }
+    List<Save> writes = new ArrayList<>(List.of(transaction));
     if (tailIndex != 0) {
-      transaction.append(tailIndex, tail);
+      int cut = isSplit ? sizeOfFirstWrite() : tail.size();
+      transaction.append(tailIndex, tail.subList(0, cut));
+      if (cut < tail.size()) {
+        writes.add(host.disk().save().append(tailIndex + cut, tail.subList(cut, tail.size())));
+      }
     }
-    transaction.sync();
+    if (snapshotFile != null) {
+      writes.add(host.random().nextInt(writes.size() + 1), snapshotFile);
+    }
+    writes.forEach(Save::sync);
     transaction = host.disk().save();
+    snapshotFile = null;
     tail.clear();
     tailIndex = 0;
+  }
+
+  /**
+   * With split writes, writes unflushed entries in the background, as the operating system would.
+   * An empty tail stays open, so that the next flush waits for them.
+   */
+  void writeBehind() {
+    if (isSplit && !tail.isEmpty()) {
+      transaction.append(tailIndex, tail).begin();
+      transaction = host.disk().save();
+      tailIndex += tail.size();
+      tail.clear();
+    }
+  }
+
+  /** Draws how many entries the first write of a flush has. It has none only if it truncates. */
+  private int sizeOfFirstWrite() {
+    int least = tailIndex <= host.disk().lastIndex() ? 0 : Math.min(1, tail.size());
+    return host.random().nextInt(least, tail.size() + 1);
   }
 }

@@ -8,18 +8,42 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import whitewater.Host;
 
-/** The node's executor. It runs calls from outside at once, as its interface allows. */
+/**
+ * The node's executor. It runs calls from outside at once, as its interface allows, or queues them.
+ *
+ * <p>A queue lets calls get between a task and those that it submits. n1 gets a proposal and then a
+ * request for its vote while its thread is busy. It appends the entry and submits a flush, but
+ * handles the request first.
+ */
 final class Tasks implements RaftNodeExecutor {
+  private static final int WAITS_PER_HEARTBEAT = 20;
+
   private final Host host;
   private final BackoffRounds rounds;
+  private final boolean isQueued;
+  private long busyUntilNanos;
 
   Tasks(Host host) {
     this.host = host;
     rounds = new BackoffRounds(host);
+    isQueued = host.start().option("executor").equals("queued");
   }
 
   @Override
   public void execute(Runnable task) {
+    if (!isQueued) {
+      run(task);
+      return;
+    }
+    long now = host.nanoTime();
+    if (busyUntilNanos < now) {
+      long longest = host.start().heartbeatInterval().toNanos() / WAITS_PER_HEARTBEAT;
+      busyUntilNanos = now + host.random().nextLong(longest);
+    }
+    host.after(Duration.ofNanos(busyUntilNanos - now), () -> run(task));
+  }
+
+  private void run(Runnable task) {
     rounds.catchUp();
     task.run();
   }
@@ -41,7 +65,7 @@ final class Tasks implements RaftNodeExecutor {
     } else if (task instanceof PreVoteTimeoutTask) {
       host.after(time.plusNanos(noiseNanos()), task);
     } else {
-      host.after(time, () -> execute(task));
+      host.after(time, () -> run(task));
     }
   }
 
