@@ -19,7 +19,7 @@ final class Options {
     raft.option("conflicting-log", "dropped", "kept");
     // The role in which a new voter begins.
     raft.option("joins-as", "learner", "voter");
-    // Whether the store commits all changes at once, or in the several writes that RaftStore allows.
+    // Whether the store commits all changes at once, or in several writes, as RaftStore allows.
     raft.option("writes", "transaction", "split");
     // Whether a call from outside runs at once, or waits in the executor's queue.
     raft.option("executor", "at-once", "queued");
