@@ -19,6 +19,9 @@ final class Messaging {
     void call(RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response);
 
     @Override
+    default void close() {}
+
+    @Override
     default void send(RaftRequest.Outbound request) {
       call(request, request.completion);
     }

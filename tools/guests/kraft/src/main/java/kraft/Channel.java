@@ -62,9 +62,6 @@ final class Channel implements Messaging.Network {
     host.call(to, message, TIMEOUT, reply -> response.complete(responseTo(request, reply)));
   }
 
-  @Override
-  public void close() {}
-
   boolean awaitsLatestResponse() {
     return !latestResponse.isDone();
   }

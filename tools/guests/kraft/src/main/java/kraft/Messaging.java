@@ -16,6 +16,9 @@ final class Messaging {
     void call(RaftRequest.Outbound request, CompletableFuture<RaftResponse.Inbound> response);
 
     @Override
+    default void close() {}
+
+    @Override
     default CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
       var response = new CompletableFuture<RaftResponse.Inbound>();
       call(request, response);
