@@ -54,7 +54,7 @@ Diagnostic other_raft_error(const FailureFile& file) {
 
 // Opens the project's Raft, unless the failure is clearly another one's. A pass would then suggest
 // that the other Raft is fixed.
-std::vector<Diagnostic> open_project_for(const FailureFile& file, const Parsed& parsed,
+std::vector<Diagnostic> open_project_for(const FailureFile& file, Parsed parsed,
                                          SimulationOptions& options) {
     if (parsed.has("project")) return open_chosen_raft(parsed, options);
     // A trace, or the folder of a kit's unit test, has only the name of its Raft.
@@ -62,6 +62,11 @@ std::vector<Diagnostic> open_project_for(const FailureFile& file, const Parsed& 
     if (has_source ? !names_raft_of(*options.project, file)
                    : file.saved.raft.empty() != raft_of(*options.project).is_empty())
         return {other_raft_error(file)};
+    // A project that names no version of its library gets the default, which may have moved on.
+    const RaftSource own = raft_of(*options.project);
+    if (is_bundled_release(own) && own.version.empty() && uses_raft_of_project(parsed) &&
+        !file.saved.source.version.empty())
+        parsed.options.try_emplace("raft-version", file.saved.source.version, false);
     if (auto errors = open_chosen_raft(parsed, options); !errors.empty()) return errors;
     if (!has_source && !has_same_name(file.saved.raft, options.raft()))
         return {other_raft_error(file)};
