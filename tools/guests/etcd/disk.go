@@ -3,16 +3,11 @@
 package main
 
 import (
-	"encoding/binary"
-
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"whitewater/ww"
 )
-
-// The commit index is saved, too, because the library finds its members by applying entries.
-const commitKey = "commit"
 
 // disk is the library's Storage: a copy in memory of the writes that have ended.
 type disk struct {
@@ -24,15 +19,24 @@ type disk struct {
 	keep           uint64
 	keepsOnDisk    bool
 	blocks         bool
-	publishesEarly bool // the copy also has the writes that have only begun
-	sendsLatest    bool // the transport replaces each snapshot by the applied state
+	publishesEarly bool   // the copy also has the writes that have only begun
+	sendsLatest    bool   // the transport replaces each snapshot by the applied state
+	sendsOutdated  bool   // a follower may get a snapshot from before the latest change of members
+	buffersCommit  bool   // a HardState that needs no sync stays in memory
+	order          []part // of the saves of one write
 
 	// As of the latest write that has begun.
-	term, vote, commit, snapshotIndex uint64
+	persistent
+	snapshotIndex uint64
+
+	saved persistent // as of the latest save, which is behind while a write is split or buffered
 
 	writes            []write // that have begun, but not ended
 	lastSave, durable uint64  // IDs of saves
 }
+
+// persistent holds the fields of a HardState.
+type persistent struct{ term, vote, commit uint64 }
 
 // write is what the library wants saved, and what has to wait for that.
 type write struct {
@@ -41,9 +45,17 @@ type write struct {
 	snapshot *pb.Snapshot
 	mustSync bool
 
-	awaited   uint64 // the ID of a save, or 0
-	messages  []message
-	committed []entry
+	awaited    uint64 // the ID of a save, or 0
+	messages   []message
+	committed  []entry
+	isApplying bool // the state machine already has the committed entries
+}
+
+// commitsOnlySavedEntries returns true if the write has both new and committed entries, and
+// earlier writes have saved all of the latter.
+func (w *write) commitsOnlySavedEntries() bool {
+	return len(w.committed) > 0 && len(w.entries) > 0 && !w.hasSnapshot() &&
+		get(w.committed[len(w.committed)-1].Index) < get(w.entries[0].Index)
 }
 
 func (w *write) hasSnapshot() bool {
@@ -52,26 +64,13 @@ func (w *write) hasSnapshot() bool {
 
 // begin returns true if the write has already ended. Otherwise, it joins the queue.
 func (d *disk) begin(w *write) (isDone bool) {
-	hasState := !raft.IsEmptyHardState(w.state)
-	if hasState {
-		d.term, d.vote, d.commit = get(w.state.Term), get(w.state.Vote), get(w.state.Commit)
+	if !raft.IsEmptyHardState(w.state) {
+		d.persistent = persistent{get(w.state.Term), get(w.state.Vote), get(w.state.Commit)}
 	}
-	var save ww.Save
 	if w.hasSnapshot() {
-		save = saveOf(w.snapshot)
 		w.mustSync = true // Ready.MustSync speaks only of the state and the entries
 	}
-	save.Entries = make([]ww.Entry, 0, 4)
-	for _, e := range w.entries {
-		save.FirstIndex = get(w.entries[0].Index)
-		save.Entries = append(save.Entries, savedEntry(e))
-	}
-	if hasState || len(w.entries) > 0 || w.hasSnapshot() {
-		if !w.mustSync || !d.blocks {
-			save.ID = d.nextID()
-		}
-		d.save(save)
-	}
+	d.saveInParts(w)
 	if d.publishesEarly {
 		d.publish(w)
 	}
@@ -119,60 +118,18 @@ func (d *disk) compact(index uint64, state []byte, members confState) {
 			save.CompactIndex = index - d.keep
 		}
 	}
-	if !d.blocks {
-		save.ID = d.nextID()
-	}
-	d.save(save)
+	d.saved = d.persistent // the library panics at a restart if the commit index is behind the snapshot
+	d.save(save, true)
 }
 
 // Snapshot returns the snapshot for a follower. A new member would refuse one that doesn't name it,
-// so after a change of members, the library has to wait for the next one, unless the transport
-// replaces it anyway.
+// so a change of members calls for the next one, unless the transport replaces it anyway.
 func (d *disk) Snapshot() (none snapshot, err error) {
 	if d.snapshotIndex < d.membersIndex && !d.sendsLatest {
 		d.harness.TakeSnapshot(d.membersIndex)
-		return none, raft.ErrSnapshotTemporarilyUnavailable
+		if !d.sendsOutdated || d.snapshotIndex == 0 {
+			return none, raft.ErrSnapshotTemporarilyUnavailable
+		}
 	}
 	return d.storedSnapshot()
-}
-
-func (d *disk) nextID() uint64 {
-	d.lastSave++
-	return d.lastSave
-}
-
-// save adds the state, which is part of every save.
-func (d *disk) save(save ww.Save) {
-	var commit [8]byte
-	binary.LittleEndian.PutUint64(commit[:], d.commit)
-	save.Term, save.VotedFor = d.term, d.vote
-	save.Keys = []ww.Key{{Name: commitKey, Value: commit[:]}}
-	d.harness.Save(save)
-	d.snapshotIndex = max(d.snapshotIndex, save.Snapshot.Index)
-}
-
-func savedEntry(e entry) ww.Entry {
-	return ww.Entry{Term: get(e.Term), Kind: kindOf(e), Tag: uint32(get(e.Type)), Data: e.Data}
-}
-
-// saveOf returns a save that has only the snapshot.
-func saveOf(snapshot *pb.Snapshot) ww.Save {
-	saved := ww.Snapshot{
-		Index:    get(snapshot.Metadata.Index),
-		Term:     get(snapshot.Metadata.Term),
-		State:    snapshot.Data,
-		Metadata: marshal(pointerTo(snapshot.Metadata.ConfState)),
-	}
-	return ww.Save{Snapshot: saved, SnapshotMembers: listed(snapshot.Metadata.ConfState)}
-}
-
-func kindOf(e entry) ww.EntryKind {
-	switch {
-	case isChange(e):
-		return ww.Configuration
-	case len(e.Data) == 0:
-		return ww.Noop
-	default:
-		return ww.Command
-	}
 }

@@ -21,24 +21,30 @@ func load(harness *ww.Harness, from *ww.Start) *disk {
 		blocks:         from.Options["storage"] == "blocking",
 		publishesEarly: from.Options["readable"] == "before-sync",
 		sendsLatest:    from.Options["sent-snapshot"] == "latest",
+		sendsOutdated:  from.Options["snapshot-after-change"] == "after-sending",
+		buffersCommit:  from.Options["unsynced-commit"] == "buffered",
+		order:          orders[from.Options["saves"]],
 		initialIndex:   from.Snapshot.Index,
-		term:           from.Term,
-		vote:           from.VotedFor,
+		persistent:     persistent{term: from.Term, vote: from.VotedFor},
 		snapshotIndex:  from.Snapshot.Index,
 	}
 	if commit, ok := from.Keys[commitKey]; ok {
 		d.commit = binary.LittleEndian.Uint64(commit)
 	}
-	state := &pb.HardState{Term: set(d.term), Vote: set(d.vote), Commit: set(d.commit)}
-	check(d.SetHardState(field(state)))
+	// A crash may fall between a leader's snapshot and its HardState. An application that saves
+	// them in this order has to reconcile them (etcd's issue 9673).
+	d.commit = max(d.commit, from.Snapshot.Index)
+	d.saved = d.persistent
+	loaded := &pb.HardState{Term: set(d.term), Vote: set(d.vote), Commit: set(d.commit)}
+	check(d.SetHardState(field(loaded)))
 	d.initialMembers = field(loadMembers(from))
 	d.loadLog(from)
 	return d
 }
 
 func (d *disk) InitialState() (hardState, confState, error) {
-	state, _, err := d.MemoryStorage.InitialState()
-	return state, d.initialMembers, err
+	loaded, _, err := d.MemoryStorage.InitialState()
+	return loaded, d.initialMembers, err
 }
 
 // loadMembers returns the members in the saved snapshot, or without one, the cluster's first.

@@ -6,7 +6,6 @@
 package main
 
 import (
-	"cmp"
 	cryptorand "crypto/rand"
 	"encoding/binary"
 	"fmt"
@@ -33,6 +32,7 @@ type server struct {
 	disk   *disk
 
 	now, nextTick, alarm time.Duration
+	eachTickUntil        time.Duration // before then, each tick is an event
 	peers                [maxID + 1]peer
 	lateReports          []lateReport // the earliest is first
 	encoded              []byte       // the latest message, whose memory the next one uses
@@ -50,10 +50,11 @@ type server struct {
 
 	hasUnreportedWin bool // the library has won an election since the latest Ready
 
-	handedOut     uint64 // the index of the last committed entry or snapshot in a Ready
-	idleReadys    int    // since the latest event, durable write, or committed entry
-	applyingBytes uint64 // the limit for the committed entries of one Ready
-	hasFailed     bool
+	limits     limits
+	backlog    backlog
+	handedOut  uint64 // the index of the last committed entry or snapshot in a Ready
+	idleReadys int    // since the latest event, durable write, or committed entry
+	hasFailed  bool
 }
 
 func main() {
@@ -88,11 +89,11 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	s.checkInitialMembers()
 	s.setMembers(s.disk.initialMembers, 0)
 
-	config := configOf(from)
+	s.limits = limitsOf(from)
+	config := configOf(from, s.limits)
 	config.Storage = s.disk
 	config.Logger = s.logger()
 	s.handedOut = max(config.Applied, must(s.disk.FirstIndex())-1)
-	s.applyingBytes = cmp.Or(config.MaxCommittedSizePerReady, config.MaxSizePerMsg)
 	s.startNode(config)
 	s.work()
 	s.setAlarm()
@@ -136,6 +137,7 @@ func (s *server) Step(e ww.Event) {
 	}
 	s.work()
 	s.noteVictory()
+	s.startBacklog()
 	if e.Kind == ww.Tick && !s.isAheadOfReady() {
 		s.checkAnnounced()
 	}

@@ -51,6 +51,13 @@ func (s *server) leaveJointConfiguration() {
 	}
 }
 
+// proposeEmptyChange proposes a ConfChangeV2 without changes, and with any of the transitions. With
+// the automatic one, it ends a joint configuration. The library has to ignore all other cases.
+func (s *server) proposeEmptyChange(random uint64) {
+	transition := pb.ConfChangeTransition(random % uint64(len(pb.ConfChangeTransition_name)))
+	s.submitChange(&pb.ConfChangeV2{Transition: set(transition), Context: []byte("empty")})
+}
+
 // proposeChange relies on the library to ignore a change while another one is in progress.
 func (s *server) proposeChange(change pb.ConfChangeI) {
 	// It may have stepped down since its latest Ready. It would then forward the change, which
@@ -101,6 +108,9 @@ func changeIn(e entry) pb.ConfChangeI {
 func (s *server) setMembers(members confState, index uint64) {
 	s.members = members
 	s.nextLeave = s.now
+	if s.leavesLate {
+		s.nextLeave += 2 * s.heartbeat
+	}
 	s.status.MembersIndex = index
 	s.status.Members = listed(members)
 }

@@ -12,8 +12,10 @@ var operations = []struct {
 	{"forget-leader", func(s *server, _ uint64) { s.forgetLeader() }},
 	{"request-transfer", (*server).requestTransfer},
 	{"propose-empty", func(s *server, _ uint64) { s.node.Propose(nil) }},
+	{"propose-empty-change", (*server).proposeEmptyChange},
 	{"reject-change", (*server).proposeRejectedChange},
 	{"delay-ready", (*server).delayReady},
+	{"tick-promptly", func(s *server, _ uint64) { s.eachTickUntil = s.now + s.electionTimeout }},
 	{"inspect", func(s *server, _ uint64) { s.inspect() }},
 }
 

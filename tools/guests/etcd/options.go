@@ -3,7 +3,6 @@
 package main
 
 import (
-	"strconv"
 	"time"
 
 	"go.etcd.io/raft/v3"
@@ -21,6 +20,10 @@ var options = []ww.Option{
 	// With blocking, the whole server waits for a save. With background, the library takes events
 	// meanwhile, but returns no new Ready. With async, saves overlap (AsyncStorageWrites).
 	{Name: "storage", Values: "blocking background async"},
+	// How the entries, the HardState, and the snapshot of one Ready are split into saves.
+	{Name: "saves", Values: "entries-first atomic snapshot-last"},
+	// Whether a HardState that needs no sync goes to the disk, or waits for one that does.
+	{Name: "unsynced-commit", Values: "written buffered"},
 	// Whether the library can read a write from its Storage before that write is durable.
 	{Name: "readable", Values: "after-sync before-sync"},
 	// Whether the application takes a Ready after each event, or first gathers further events.
@@ -28,8 +31,11 @@ var options = []ww.Option{
 	// Whether a leader sends entries while it saves them (§10.2.1). With `storage async`, it always
 	// does.
 	{Name: "leader-sends", Values: "beside-save after-save"},
-	// Whether Advance waits for a slow state machine. `storage async` has no Advance.
-	{Name: "advance", Values: "before-applying after-applying"},
+	// Whether Advance waits for a slow state machine. `storage async` has no Advance. Only with
+	// before-changes, it doesn't even wait for a change of members.
+	{Name: "advance", Values: "before-applying after-applying before-changes"},
+	// Whether entries that an earlier Ready has saved are applied while the current one is saved.
+	{Name: "applies", Values: "after-save beside-save"},
 	// Whether a follower forwards proposals to the leader (DisableProposalForwarding if off).
 	{Name: "forwarding", Values: "on off"},
 	// Whether an unanswered ReadIndex is repeated with the same context.
@@ -37,12 +43,15 @@ var options = []ww.Option{
 	// Whether the application also makes calls that must have no effect.
 	{Name: "needless-calls", Values: "off on"},
 
+	// With boundary, MaxSizePerMsg is 0 for `raft batch 1`, and unlimited for a large batch. As it
+	// depends on the batch, few random scenarios meet the library's panic for the size 0.
+	{Name: "message-bytes", Values: "by-batch boundary"},
 	// Config.MaxInflightBytes, in multiples of the largest message. 0 is no limit.
 	{Name: "inflight-size", Values: "0 1 4"},
 	// MaxUncommittedEntriesSize. 0 is no limit.
-	{Name: "uncommitted-bytes", Values: "0 64 512"},
-	// MaxCommittedSizePerReady. 0 is the size of a full message.
-	{Name: "applying-bytes", Values: "1048576 0 100"},
+	{Name: "uncommitted-bytes", Values: "0 64 512 1"},
+	// MaxCommittedSizePerReady. 0 leaves it unset, so the library takes MaxSizePerMsg.
+	{Name: "applying-bytes", Values: "1048576 0 100 1 unlimited"},
 
 	// Whether the transport notices losses, and reports unreachable servers and failed snapshots.
 	{Name: "loss-reports", Values: "on off"},
@@ -53,10 +62,13 @@ var options = []ww.Option{
 
 	// ConfChange where possible, or ConfChangeV2 with one of its three transitions.
 	{Name: "changes", Values: "v1 auto joint-implicit joint-explicit"},
+	// Whether a leader ends an explicit joint configuration at once, or two heartbeats later.
+	{Name: "leaves-joint", Values: "prompt late"},
 	// Whether a leader steps down once it is removed (Config.StepDownOnRemoval).
 	{Name: "step-down", Values: "off on"},
-	// Whether a snapshot follows each change of members at once, or only when one is needed.
-	{Name: "snapshot-after-change", Values: "on-demand at-once"},
+	// Whether a snapshot follows each change of members at once, or only when one is needed. With
+	// after-sending, the follower that needs it first gets the outdated one.
+	{Name: "snapshot-after-change", Values: "on-demand at-once after-sending"},
 	// Where the entries stay that the setting `raft keep` retains behind a snapshot. If they
 	// survive a restart, the log begins before the applied index.
 	{Name: "keep-in", Values: "memory disk"},
@@ -79,7 +91,10 @@ type settings struct {
 	usesGoroutine     bool
 	isAsync           bool
 	sendsBesideSave   bool
+	appliesBesideSave bool
 	advancesEarly     bool
+	advancesChanges   bool
+	leavesLate        bool
 	batchesProposals  bool
 	gathersEvents     bool
 	reportsLosses     bool
@@ -89,7 +104,6 @@ type settings struct {
 	snapshotsAtOnce   bool
 	retriesReads      bool
 	callsNeedlessly   bool
-	limitsUncommitted bool
 }
 
 func settingsOf(from *ww.Start) settings {
@@ -105,7 +119,10 @@ func settingsOf(from *ww.Start) settings {
 		usesGoroutine:     from.Options["interface"] == "node",
 		isAsync:           from.Options["storage"] == "async",
 		sendsBesideSave:   from.Options["leader-sends"] == "beside-save",
-		advancesEarly:     from.Options["advance"] == "before-applying",
+		advancesEarly:     from.Options["advance"] != "after-applying",
+		advancesChanges:   from.Options["advance"] == "before-changes",
+		appliesBesideSave: from.Options["applies"] == "beside-save",
+		leavesLate:        from.Options["leaves-joint"] == "late",
 		batchesProposals:  from.Options["interface"] == "batching-raw-node",
 		gathersEvents:     from.Options["batches"] == "on",
 		reportsLate:       from.Options["send-reports"] == "late",
@@ -115,17 +132,12 @@ func settingsOf(from *ww.Start) settings {
 		snapshotsAtOnce:   from.Options["snapshot-after-change"] == "at-once",
 		retriesReads:      from.Options["read-retries"] == "on",
 		callsNeedlessly:   from.Options["needless-calls"] == "on",
-		limitsUncommitted: from.Options["uncommitted-bytes"] != "0",
 	}
 }
 
 // configOf returns the library's configuration for the scenario's settings and options.
-func configOf(from *ww.Start) *raft.Config {
-	number := func(option string) uint64 {
-		return must(strconv.ParseUint(from.Options[option], 10, 64))
-	}
+func configOf(from *ww.Start, limits limits) *raft.Config {
 	tick := from.HeartbeatInterval / ticksPerHeartbeat
-	fullMessage := from.Batch * smallestEntry // the library counts bytes, not entries
 	config := &raft.Config{
 		ID: from.ID,
 
@@ -136,15 +148,15 @@ func configOf(from *ww.Start) *raft.Config {
 		PreVote:       from.PreVote,
 		CheckQuorum:   from.CheckQuorum,
 
-		MaxSizePerMsg:             fullMessage,
-		MaxInflightMsgs:           int(from.Inflight),
-		MaxUncommittedEntriesSize: number("uncommitted-bytes"),
-		MaxCommittedSizePerReady:  number("applying-bytes"),
+		MaxSizePerMsg:             limits.message,
+		MaxInflightMsgs:           limits.inflightMessages,
+		MaxUncommittedEntriesSize: limits.uncommitted,
+		MaxCommittedSizePerReady:  limits.applying,
 		DisableProposalForwarding: from.Options["forwarding"] == "off",
 	}
 	if from.Options["config-applied"] == "set" {
 		config.Applied = from.Snapshot.Index
 	}
-	configureNewerFeatures(config, from, number("inflight-size")*fullMessage)
+	configureNewerFeatures(config, from, limits.inflight)
 	return config
 }

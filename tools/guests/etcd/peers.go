@@ -19,7 +19,8 @@ type peer struct {
 	receiptDeadline time.Duration // by which the peer must confirm that a snapshot has arrived
 	match           uint64
 	hasVoted        bool
-	lent            lentEntries // of the latest MsgApp with entries
+	lent            lentEntries  // of the latest MsgApp with entries
+	window          []sentAppend // the latest consecutive appends, until they are acknowledged
 }
 
 func (s *server) heardFrom(id uint64) {

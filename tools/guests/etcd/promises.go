@@ -40,21 +40,11 @@ func (s *server) checkReady(ready *raft.Ready) {
 	for i, e := range ready.Entries {
 		s.require(get(e.Index) == get(ready.Entries[0].Index)+uint64(i), "Entries have a gap")
 	}
-	s.checkCommittedSize(ready.CommittedEntries)
+	s.checkLimits(ready)
 	s.checkRecipients(ready.Messages)
 	if len(ready.Entries) > 0 {
 		s.checkLentEntries()
 	}
-}
-
-// checkCommittedSize counts only the commands' bytes, which are fewer than the library counts.
-func (s *server) checkCommittedSize(committed []entry) {
-	size := 0
-	for _, e := range committed {
-		size += len(e.Data)
-	}
-	s.require(len(committed) <= 1 || uint64(size) <= s.applyingBytes,
-		"CommittedEntries exceed MaxCommittedSizePerReady")
 }
 
 // checkRecipients checks that a Ready has no message for this server. The function send would
@@ -73,10 +63,14 @@ func (s *server) checkDroppedProposal() {
 	if status.RaftState != raft.StateLeader || s.inner.tracker.Progress[s.id] == nil {
 		return
 	}
-	isAllSaved := !s.awaitsAdvance && len(s.disk.writes) == 0 && !s.node.HasReady()
-	isAllApplied := isAllSaved && status.Applied == must(s.disk.LastIndex())
-	s.require(status.LeadTransferee != raft.None || s.limitsUncommitted && !isAllApplied,
+	s.require(status.LeadTransferee != raft.None || s.limits.uncommitted != 0 && !s.isAllApplied(),
 		"a leader drops a proposal without a reason")
+}
+
+// isAllApplied returns true if the library has heard that its whole log is saved and applied.
+func (s *server) isAllApplied() bool {
+	isAllSaved := !s.awaitsAdvance && len(s.disk.writes) == 0 && !s.node.HasReady()
+	return isAllSaved && s.node.BasicStatus().Applied == must(s.disk.LastIndex())
 }
 
 // checkStepDown checks that a leader has obeyed StepDownOnRemoval. Otherwise, Whitewater would

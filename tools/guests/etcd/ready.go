@@ -77,6 +77,10 @@ func (s *server) handleReady() {
 		s.send(w.messages)
 		w.messages = nil
 	}
+	if s.appliesBesideSave && w.commitsOnlySavedEntries() {
+		s.applySoon(batch{entries: w.committed})
+		w.isApplying = true
+	}
 	s.save(w)
 }
 
@@ -95,21 +99,26 @@ func (s *server) afterSave(w write) {
 	}
 	s.send(w.messages)
 	if !s.isAsync {
-		s.applyAndAdvance(w.committed)
+		s.applyAndAdvance(&w)
 	}
 	s.proposeBatch()
 }
 
-// applyAndAdvance ends a Ready. The library allows Advance while commands are still being applied.
-// A change of members is different: after Advance, the library takes it for applied, and would
-// accept the next change, or start an election among the old members.
-func (s *server) applyAndAdvance(committed []entry) {
-	if len(committed) == 0 {
+// applyAndAdvance ends a Ready. The library allows Advance while entries are still being applied.
+// But it then takes a change of members for applied, so only before-changes goes that far, and only
+// if the state machine is slow.
+func (s *server) applyAndAdvance(w *write) {
+	if len(w.committed) == 0 {
 		s.advance()
 		return
 	}
-	isEarly := s.advancesEarly && !slices.ContainsFunc(committed, isChange)
-	s.applySoon(batch{entries: committed, endsReady: !isEarly})
+	skipsChanges := s.advancesChanges && s.ApplyDelay() > 0
+	isEarly := s.advancesEarly && (skipsChanges || !slices.ContainsFunc(w.committed, isChange))
+	last := batch{endsReady: !isEarly}
+	if !w.isApplying {
+		last.entries = w.committed
+	}
+	s.applySoon(last)
 	if isEarly {
 		s.advance()
 	}

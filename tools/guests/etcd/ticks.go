@@ -57,6 +57,9 @@ func (s *server) setAlarm() {
 	} else if left <= 0 && s.voterField(s.id) == 0 {
 		left = *inner.electionTimeout
 	}
+	if s.now < s.eachTickUntil {
+		left = 0
+	}
 	idleTicks := time.Duration(max(left-1, 0))
 	s.alarm = s.nextTick + idleTicks*s.tickInterval
 }
