@@ -71,6 +71,6 @@ func (s *server) restore(snapshot *pb.Snapshot) {
 // compact saves the state at `index` as a snapshot, unless the members have changed since then.
 func (s *server) compact(index uint64, state []byte) {
 	if index >= s.status.MembersIndex {
-		s.disk.compact(index, state, s.members)
+		s.disk.compact(index, s.node.BasicStatus().Applied, state, s.members)
 	}
 }

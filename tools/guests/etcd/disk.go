@@ -103,16 +103,17 @@ func (d *disk) hasTermOf(state hardState) bool {
 	return raft.IsEmptyHardState(state) || get(state.Term) == d.term
 }
 
-// compact saves a snapshot of the server's own state, unless there is a later one.
-func (d *disk) compact(index uint64, state []byte, members confState) {
+// compact saves a snapshot of the server's own state, unless there is a later one. Compact forbids
+// removing entries beyond `applied`, the index that the library has heard of.
+func (d *disk) compact(index, applied uint64, state []byte, members confState) {
 	if index <= d.snapshotIndex {
 		return
 	}
 	save := d.createSnapshot(index, members, state)
 	save.KeepsLog = d.keepsOnDisk
 	if index > d.keep {
-		if index-d.keep >= must(d.FirstIndex()) {
-			check(d.Compact(index - d.keep))
+		if last := min(index-d.keep, applied); last >= must(d.FirstIndex()) {
+			check(d.Compact(last))
 		}
 		if d.keepsOnDisk {
 			save.CompactIndex = index - d.keep

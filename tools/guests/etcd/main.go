@@ -41,6 +41,7 @@ type server struct {
 	awaitsAdvance bool          // the library returns no Ready until the previous one is done
 	batches       []batch       // that wait for the state machine
 	busyUntil     time.Duration // before then, the loop around Ready does nothing
+	earlyUntil    time.Duration // before then, Advance may overtake a change of members
 	proposals     proposals
 	members       confState     // as applied
 	nextLeave     time.Duration // the earliest time to propose the end of a joint configuration

@@ -109,7 +109,7 @@ func (s *server) setMembers(members confState, index uint64) {
 	s.members = members
 	s.nextLeave = s.now
 	if s.leavesLate {
-		s.nextLeave += 2 * s.heartbeat
+		s.nextLeave += s.electionTimeout
 	}
 	s.status.MembersIndex = index
 	s.status.Members = listed(members)

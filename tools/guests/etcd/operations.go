@@ -15,6 +15,7 @@ var operations = []struct {
 	{"propose-empty-change", (*server).proposeEmptyChange},
 	{"reject-change", (*server).proposeRejectedChange},
 	{"delay-ready", (*server).delayReady},
+	{"advance-early", func(s *server, _ uint64) { s.earlyUntil = s.now + s.electionTimeout }},
 	{"tick-promptly", func(s *server, _ uint64) { s.eachTickUntil = s.now + s.electionTimeout }},
 	{"inspect", func(s *server, _ uint64) { s.inspect() }},
 }

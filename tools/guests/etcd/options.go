@@ -31,9 +31,8 @@ var options = []ww.Option{
 	// Whether a leader sends entries while it saves them (§10.2.1). With `storage async`, it always
 	// does.
 	{Name: "leader-sends", Values: "beside-save after-save"},
-	// Whether Advance waits for a slow state machine. `storage async` has no Advance. Only with
-	// before-changes, it doesn't even wait for a change of members.
-	{Name: "advance", Values: "before-applying after-applying before-changes"},
+	// Whether Advance waits for a slow state machine. `storage async` has no Advance.
+	{Name: "advance", Values: "before-applying after-applying"},
 	// Whether entries that an earlier Ready has saved are applied while the current one is saved.
 	{Name: "applies", Values: "after-save beside-save"},
 	// Whether a follower forwards proposals to the leader (DisableProposalForwarding if off).
@@ -62,7 +61,7 @@ var options = []ww.Option{
 
 	// ConfChange where possible, or ConfChangeV2 with one of its three transitions.
 	{Name: "changes", Values: "v1 auto joint-implicit joint-explicit"},
-	// Whether a leader ends an explicit joint configuration at once, or two heartbeats later.
+	// Whether a leader ends an explicit joint configuration at once, or an election timeout later.
 	{Name: "leaves-joint", Values: "prompt late"},
 	// Whether a leader steps down once it is removed (Config.StepDownOnRemoval).
 	{Name: "step-down", Values: "off on"},
@@ -93,7 +92,6 @@ type settings struct {
 	sendsBesideSave   bool
 	appliesBesideSave bool
 	advancesEarly     bool
-	advancesChanges   bool
 	leavesLate        bool
 	batchesProposals  bool
 	gathersEvents     bool
@@ -119,8 +117,7 @@ func settingsOf(from *ww.Start) settings {
 		usesGoroutine:     from.Options["interface"] == "node",
 		isAsync:           from.Options["storage"] == "async",
 		sendsBesideSave:   from.Options["leader-sends"] == "beside-save",
-		advancesEarly:     from.Options["advance"] != "after-applying",
-		advancesChanges:   from.Options["advance"] == "before-changes",
+		advancesEarly:     from.Options["advance"] == "before-applying",
 		appliesBesideSave: from.Options["applies"] == "beside-save",
 		leavesLate:        from.Options["leaves-joint"] == "late",
 		batchesProposals:  from.Options["interface"] == "batching-raw-node",

@@ -105,14 +105,14 @@ func (s *server) afterSave(w write) {
 }
 
 // applyAndAdvance ends a Ready. The library allows Advance while entries are still being applied.
-// But it then takes a change of members for applied, so only before-changes goes that far, and only
-// if the state machine is slow.
+// But it then takes a change of members for applied, which is unsafe. So the application goes that
+// far only after the operation advance-early, and only if the state machine is slow.
 func (s *server) applyAndAdvance(w *write) {
 	if len(w.committed) == 0 {
 		s.advance()
 		return
 	}
-	skipsChanges := s.advancesChanges && s.ApplyDelay() > 0
+	skipsChanges := s.now < s.earlyUntil && s.ApplyDelay() > 0
 	isEarly := s.advancesEarly && (skipsChanges || !slices.ContainsFunc(w.committed, isChange))
 	last := batch{endsReady: !isEarly}
 	if !w.isApplying {

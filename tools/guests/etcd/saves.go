@@ -48,9 +48,11 @@ func (d *disk) saveInParts(w *write) {
 			save.FirstIndex, save.Entries = get(entries[0].Index), savedEntries(entries)
 			entries = nil
 		}
-		savesState := hasState && parts&statePart != 0
+		// One Ready may have a snapshot of term 14, its acknowledgement, and the term 15. If that
+		// term came first, the disk would show a server that acknowledges for a term it has left.
+		savesState := hasState && due&statePart != 0 && (!awaitsSnapshot || d.term == d.saved.term)
 		if savesState {
-			d.saved = d.persistent
+			d.saved, hasState = d.persistent, false
 		}
 		if savesState || save.FirstIndex != 0 || save.Snapshot.Index != 0 {
 			d.save(save, w.mustSync)
