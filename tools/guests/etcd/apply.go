@@ -68,9 +68,10 @@ func (s *server) restore(snapshot *pb.Snapshot) {
 	s.setMembers(snapshot.Metadata.ConfState, 0)
 }
 
-// compact saves the state at `index` as a snapshot, unless the members have changed since then.
+// compact saves the state at `index` as a snapshot, unless the members have changed since then, or
+// the state machine fails.
 func (s *server) compact(index uint64, state []byte) {
-	if index >= s.status.MembersIndex {
+	if !s.SnapshotFails() && index >= s.status.MembersIndex {
 		s.disk.compact(index, s.node.BasicStatus().Applied, state, s.members)
 	}
 }

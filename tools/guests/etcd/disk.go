@@ -132,5 +132,8 @@ func (d *disk) Snapshot() (none snapshot, err error) {
 			return none, raft.ErrSnapshotTemporarilyUnavailable
 		}
 	}
+	if d.harness.SnapshotFails() {
+		return none, raft.ErrSnapshotTemporarilyUnavailable
+	}
 	return d.storedSnapshot()
 }

@@ -72,7 +72,7 @@ func main() {
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsJointConsensus |
 			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes |
 			ww.RetriesSoon,
-		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement,
+		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement | ww.NeedsOneLog,
 		Obeys:      ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options:    options,
 		Operations: operationNames(),

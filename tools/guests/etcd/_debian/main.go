@@ -41,7 +41,8 @@ func main() {
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsSnapshots |
 			ww.SupportsTransfer | ww.SupportsJointConsensus | ww.AppliesMembers |
 			ww.SupportsFollowerReads,
-		Needs:   ww.NeedsNewIDs, // package raft forbids using a server ID twice
+		// Package raft forbids using a server ID twice, and wants its writes in order.
+		Needs:   ww.NeedsNewIDs | ww.NeedsOneLog,
 		Obeys:   ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options: []ww.Option{{Name: "forwarding", Values: "off on"}}}, start)
 }
