@@ -71,7 +71,16 @@ func (s *server) restore(snapshot *pb.Snapshot) {
 // compact saves the state at `index` as a snapshot, unless the members have changed since then, or
 // the state machine fails.
 func (s *server) compact(index uint64, state []byte) {
-	if !s.SnapshotFails() && index >= s.status.MembersIndex {
+	s.owesSnapshot = s.SnapshotFails()
+	if !s.owesSnapshot && index >= s.status.MembersIndex {
 		s.disk.compact(index, s.node.BasicStatus().Applied, state, s.members)
+	}
+}
+
+// retrySnapshot makes up for a failed snapshot. Whitewater offers each index only once, and nothing
+// more may commit until a follower has got that snapshot.
+func (s *server) retrySnapshot() {
+	if s.owesSnapshot {
+		s.compact(s.status.AppliedIndex, s.State(s.status.AppliedIndex))
 	}
 }

@@ -50,6 +50,7 @@ type server struct {
 	retries       []retry        // the earliest is first
 
 	hasUnreportedWin bool // the library has won an election since the latest Ready
+	owesSnapshot     bool // the latest snapshot has failed
 
 	limits     limits
 	backlog    backlog

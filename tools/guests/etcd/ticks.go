@@ -40,6 +40,7 @@ func (s *server) tick() {
 	}
 	s.nextTick += s.tickInterval
 	s.proposeBatch()
+	s.retrySnapshot()
 	s.leaveJointConfiguration()
 	s.reportLostSnapshots()
 	s.makeLateReports()
