@@ -119,7 +119,7 @@ func (d *disk) compact(index, applied uint64, state []byte, members confState) {
 			save.CompactIndex = index - d.keep
 		}
 	}
-	d.saved = d.persistent // the library panics at a restart if the commit index is behind the snapshot
+	d.saved = d.persistent // the library can't start with a commit index behind its snapshot
 	d.save(save, true)
 }
 

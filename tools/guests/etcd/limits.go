@@ -102,10 +102,12 @@ type sentAppend struct{ term, lastIndex, size uint64 }
 // in its log has given up on the appends in flight, so only consecutive ones count.
 func (s *server) checkAppend(m message) {
 	sent := sentAppend{get(m.Term), get(m.Index) + uint64(len(m.Entries)), sizeOf(m.Entries)}
-	s.require(len(m.Entries) == 1 || sent.size <= s.limits.message, "a MsgApp exceeds MaxSizePerMsg")
+	s.require(len(m.Entries) == 1 || sent.size <= s.limits.message,
+		"a MsgApp exceeds MaxSizePerMsg")
 
 	window, progress := s.peers[get(m.To)].window, s.inner.tracker.Progress[get(m.To)]
-	isRestart := progress == nil || len(window) > 0 && window[len(window)-1].lastIndex != get(m.Index)
+	isRestart := progress == nil ||
+		len(window) > 0 && window[len(window)-1].lastIndex != get(m.Index)
 	window = slices.DeleteFunc(window, func(earlier sentAppend) bool {
 		return isRestart || earlier.term != sent.term || earlier.lastIndex <= progress.Match
 	})

@@ -33,7 +33,7 @@ var options = []ww.Option{
 	{Name: "leader-sends", Values: "beside-save after-save"},
 	// Whether Advance waits for a slow state machine. `storage async` has no Advance.
 	{Name: "advance", Values: "before-applying after-applying"},
-	// Whether entries that an earlier Ready has saved are applied while the current one is saved.
+	// Whether entries of earlier Readys are applied while the current one is saved.
 	{Name: "applies", Values: "after-save beside-save"},
 	// Whether a follower forwards proposals to the leader (DisableProposalForwarding if off).
 	{Name: "forwarding", Values: "on off"},

@@ -77,7 +77,8 @@ func (d *disk) save(save ww.Save, mustSync bool) {
 func savedEntries(entries []entry) []ww.Entry {
 	saved := make([]ww.Entry, len(entries))
 	for i, e := range entries {
-		saved[i] = ww.Entry{Term: get(e.Term), Kind: kindOf(e), Tag: uint32(get(e.Type)), Data: e.Data}
+		tag := uint32(get(e.Type))
+		saved[i] = ww.Entry{Term: get(e.Term), Kind: kindOf(e), Tag: tag, Data: e.Data}
 	}
 	return saved
 }
