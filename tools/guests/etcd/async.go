@@ -11,7 +11,7 @@ import (
 	"whitewater/ww"
 )
 
-const hasAsync = true
+const hasAsync, hasStrictWindow = true, true
 
 func configureAsync(config *raft.Config, from *ww.Start, inflightBytes uint64) {
 	config.MaxInflightBytes = inflightBytes

@@ -115,7 +115,8 @@ func (s *server) checkAppend(m message) {
 	for _, earlier := range window {
 		size += earlier.size
 	}
-	s.require(len(window) < s.limits.inflightMessages, "appends exceed MaxInflightMsgs")
+	s.require(len(window) < s.limits.inflightMessages || !hasStrictWindow,
+		"appends exceed MaxInflightMsgs")
 	s.require(s.limits.inflight == 0 || size < s.limits.inflight, "appends exceed MaxInflightBytes")
 	s.peers[get(m.To)].window = append(window, sent)
 }

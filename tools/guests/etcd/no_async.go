@@ -12,5 +12,8 @@ import (
 
 const hasAsync = false
 
+// If the window is full, this version takes one append for lost at each answer to a heartbeat.
+const hasStrictWindow = false
+
 func configureAsync(*raft.Config, *ww.Start, uint64) {}
 func (s *server) dispatch([]message)                 {}
