@@ -6,7 +6,6 @@
 package main
 
 import (
-	"cmp"
 	cryptorand "crypto/rand"
 	"encoding/binary"
 	"fmt"
@@ -33,6 +32,7 @@ type server struct {
 	disk   *disk
 
 	now, nextTick, alarm time.Duration
+	eachTickUntil        time.Duration // before then, each tick is an event
 	peers                [maxID + 1]peer
 	lateReports          []lateReport // the earliest is first
 	encoded              []byte       // the latest message, whose memory the next one uses
@@ -41,6 +41,7 @@ type server struct {
 	awaitsAdvance bool          // the library returns no Ready until the previous one is done
 	batches       []batch       // that wait for the state machine
 	busyUntil     time.Duration // before then, the loop around Ready does nothing
+	earlyUntil    time.Duration // before then, Advance may overtake a change of members
 	proposals     proposals
 	members       confState     // as applied
 	nextLeave     time.Duration // the earliest time to propose the end of a joint configuration
@@ -49,11 +50,13 @@ type server struct {
 	retries       []retry        // the earliest is first
 
 	hasUnreportedWin bool // the library has won an election since the latest Ready
+	owesSnapshot     bool // the latest snapshot has failed
 
-	handedOut     uint64 // the index of the last committed entry or snapshot in a Ready
-	idleReadys    int    // since the latest event, durable write, or committed entry
-	applyingBytes uint64 // the limit for the committed entries of one Ready
-	hasFailed     bool
+	limits     limits
+	backlog    backlog
+	handedOut  uint64 // the index of the last committed entry or snapshot in a Ready
+	idleReadys int    // since the latest event, durable write, or committed entry
+	hasFailed  bool
 }
 
 func main() {
@@ -70,7 +73,7 @@ func main() {
 			ww.SupportsMembership | ww.SupportsLearners | ww.SupportsJointConsensus |
 			ww.AppliesMembers | ww.PlannedChanges | ww.SupportsLateApplying | ww.LimitsBytes |
 			ww.RetriesSoon,
-		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement,
+		Needs:      ww.NeedsNewIDs | ww.NeedsRetirement | ww.NeedsOneLog,
 		Obeys:      ww.ObeysBatch | ww.ObeysInflight | ww.ObeysKeep,
 		Options:    options,
 		Operations: operationNames(),
@@ -88,11 +91,11 @@ func start(harness *ww.Harness, from *ww.Start) ww.Server {
 	s.checkInitialMembers()
 	s.setMembers(s.disk.initialMembers, 0)
 
-	config := configOf(from)
+	s.limits = limitsOf(from)
+	config := configOf(from, s.limits)
 	config.Storage = s.disk
 	config.Logger = s.logger()
 	s.handedOut = max(config.Applied, must(s.disk.FirstIndex())-1)
-	s.applyingBytes = cmp.Or(config.MaxCommittedSizePerReady, config.MaxSizePerMsg)
 	s.startNode(config)
 	s.work()
 	s.setAlarm()
@@ -136,6 +139,7 @@ func (s *server) Step(e ww.Event) {
 	}
 	s.work()
 	s.noteVictory()
+	s.startBacklog()
 	if e.Kind == ww.Tick && !s.isAheadOfReady() {
 		s.checkAnnounced()
 	}

@@ -40,6 +40,7 @@ func (s *server) tick() {
 	}
 	s.nextTick += s.tickInterval
 	s.proposeBatch()
+	s.retrySnapshot()
 	s.leaveJointConfiguration()
 	s.reportLostSnapshots()
 	s.makeLateReports()
@@ -56,6 +57,9 @@ func (s *server) setAlarm() {
 		// A non-voter's timeout passes without an election.
 	} else if left <= 0 && s.voterField(s.id) == 0 {
 		left = *inner.electionTimeout
+	}
+	if s.now < s.eachTickUntil {
+		left = 0
 	}
 	idleTicks := time.Duration(max(left-1, 0))
 	s.alarm = s.nextTick + idleTicks*s.tickInterval
