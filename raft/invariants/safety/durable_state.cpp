@@ -43,7 +43,8 @@ void DurableState::apply(const Change& change) {
             if (change.term != term_) {
                 term_before_ = term_;
                 last_in_term_before_ = last_written_;
-                last_on_entering_ = change.index;
+                // With separate files, this write may have overtaken that of the last entries.
+                last_on_entering_ = std::max(change.index, log_.last().index);
             }
             term_ = change.term;
             vote_ = change.vote;

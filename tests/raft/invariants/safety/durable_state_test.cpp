@@ -158,5 +158,14 @@ TEST(DurableState, HoldsWhatASnapshotCovers) {
     EXPECT_FALSE(state.holds({{2}, {11}}));
 }
 
+TEST(DurableState, ATermThatOvertakesEntriesWasEnteredWithThem) {
+    DurableState state;
+    state.appended({{1}, {1}});
+    state.persisting({{1}, {2}, nobody, {0}});
+    state.persisted({1});
+    EXPECT_EQ(state.last(), Index{0});
+    EXPECT_EQ(state.last_on_entering_term(), Index{1});
+}
+
 }  // namespace
 }  // namespace whitewater::raft::durable_state_test
