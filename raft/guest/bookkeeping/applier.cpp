@@ -173,6 +173,14 @@ void Applier::follow_status(Index applied) {
     if (applied > context_.reporter.bootstrapped()) apply_non_commands(applied);
 }
 
+// The state machine offers each index only once, and nothing more may be applied until a follower
+// has got this snapshot.
+void Applier::take_snapshot(Index index) {
+    wanted_snapshot_ = index;
+    if (!std::exchange(is_offer_wasted_, false)) return;
+    if (index <= latest_offer_.last().index) early_snapshot_ = latest_offer_;
+}
+
 bool Applier::wants_snapshot() const {
     const std::uint64_t every = context_.settings.snapshot_every;
     const bool is_due = (every > 0 && applied_.value - offered_snapshot_.value >= every) ||
@@ -187,9 +195,9 @@ std::optional<Snapshot> Applier::offer(const Compact& state) {
     if (index <= disk.snapshot().last().index) return std::nullopt;
     if (context_.has_own_state()) return Snapshot{};  // the server makes the bytes itself
     if (index > disk.log().last().index) return std::nullopt;
-    const Snapshot sealed = SealedState::seal(state, disk.log(), disk.configured_at(index));
-    if (has_applied(index)) return sealed;
-    early_snapshot_ = sealed;
+    latest_offer_ = SealedState::seal(state, disk.log(), disk.configured_at(index));
+    if (has_applied(index)) return latest_offer_;
+    early_snapshot_ = latest_offer_;
     return std::nullopt;
 }
 

@@ -49,7 +49,9 @@ class Applier {
     virtual void follow_status(Index applied);
     void remember_reported(Index applied) { reported_applied_ = applied; }
 
-    void take_snapshot(Index index) { wanted_snapshot_ = index; }
+    void take_snapshot(Index index);
+    // Lets the next take_snapshot() bring the latest offer again, because that has gone to waste.
+    void snapshot_failed() { is_offer_wasted_ = true; }
     bool wants_snapshot() const;
     // Returns the snapshot to give to the server now, if any. One that the server isn't ready for
     // waits for take_early_snapshot().
@@ -89,6 +91,8 @@ class Applier {
     Snapshot last_state_copy_;                               // the latest result of state_at()
     std::optional<Snapshot> early_snapshot_;  // waits until the server has applied its index
     Index offered_snapshot_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
+    Snapshot latest_offer_;
+    bool is_offer_wasted_ = false;
     Index wanted_snapshot_;   // the index last passed to take_snapshot()
 };
 

@@ -299,8 +299,10 @@ void Harness::add_functions_for_state_machines() {
     });
     receive<&ww_harness::machine_fails>([](ww_harness* harness, std::uint32_t call) {
         std::uint32_t fails = 0;
-        perform(harness, "machine_fails", {},
-                [&](Guest& guest) { fails = guest.context_->machine_fails(call) ? 1 : 0; });
+        perform(harness, "machine_fails", {}, [&](Guest& guest) {
+            fails = guest.context_->machine_fails(call) ? 1 : 0;
+            if (fails != 0 && call == WW_SNAPSHOT) guest.applier_->snapshot_failed();
+        });
         CallWatcher* listening = static_cast<Harness*>(harness)->watcher;
         if (listening != nullptr && fails != 0) listening->failed_calls |= call;
         return fails;
