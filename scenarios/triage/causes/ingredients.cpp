@@ -62,6 +62,7 @@ constexpr auto ingredient_rows = [] {
         {"crash_during_save", circumstance, "a crash during a save"},
         {"restart", circumstance, "a restart", "crash_during_save"},
         {"disk_error", circumstance, "a disk error"},
+        {"machine_error", circumstance, "a snapshot or restore that fails"},
         {"duplicate", circumstance, "a duplicated message"},
         {"late_message", circumstance, "a held or delayed message"},
         {"conflict", circumstance, "removed entries"},
@@ -219,7 +220,8 @@ class IngredientReader {
         if (fault.ends_with("_rots")) note("rotten_file");
         if (fault == "hold" || fault == "delay" || fault == "slow") note("late_message");
         if (fault == "damage") note("damaged_message");
-        if (fault == "disk_full" || fault.contains("_fails")) note("disk_error");
+        if (fault == "disk_full" || fault.contains("_fails"))
+            note(sim::row_of(record).verb == "apply" ? "machine_error" : "disk_error");
     }
 
     // Notes whether a server crashed right after it had answered a client, or while a thread
