@@ -62,6 +62,7 @@ class Script {
     std::uint32_t fewest_voters() const { return scenarios::fewest_voters(missing_); }
     bool has_leases() const { return setup_.raft.reads == ReadMethod::lease; }
     bool may_freeze_clocks() const;
+    bool may_fail_state_machine() const;
     Duration trip() const;  // the time for a request and its answer, with syncs
     // Returns the time in which all followers hear from the leader: a heartbeat and a round trip.
     Duration round() const { return setup_.raft.heartbeat + trip(); }

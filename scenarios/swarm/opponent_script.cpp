@@ -121,8 +121,12 @@ void Script::restart_halfway(NodeId id) {
         name_of(id), write, to_text(two_digits(round() * 4)));
 }
 
+bool Script::may_fail_state_machine() const {
+    return may_use(Feature::snapshots) && can_meet(step_row("failing state machine"), missing_);
+}
+
 void Script::fail_state_machine(const std::string& who) {
-    if (may_use(Feature::snapshots) && can_meet(step_row("failing state machine"), missing_))
+    if (may_fail_state_machine())
         add("apply {} fails {} once just in case", who, draw().any_of({"snapshot", "restore"}));
 }
 

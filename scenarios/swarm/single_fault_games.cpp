@@ -61,6 +61,17 @@ class SingleFault {
         (this->*draw_task())();
     }
 
+    // Lets a follower's snapshot fail among writes. It then leads, and must serve all of them.
+    void elect_after_failed_snapshot() {
+        script_.add("apply {} fails snapshot once just in case", name_of(peer_));
+        for (std::uint32_t rounds = draws_["rounds"].between(1, 3); rounds > 0; --rounds) {
+            script_.add("snapshot {}", name_of(peer_));
+            write_to(script_.servers(), script_.draw().between(1, 4), script_);
+        }
+        if (script_.may_use(Feature::membership) && draws_["change"].one_in(3)) change_members();
+        elect_peer();
+    }
+
     // Isolates a server during a change of members, so that it and the others disagree about the
     // members.
     void cut_off_during_a_change() {
@@ -206,6 +217,8 @@ void play_single_fault(Script& script) {
     // The load of that game names the clients c1 to c3.
     if (script.may_use(Feature::snapshots) && setup.clients >= 3)
         faults.push_back(&SingleFault::overtake_a_slow_server);
+    if (script.may_fail_state_machine())
+        faults.push_back(&SingleFault::elect_after_failed_snapshot);
     SingleFault game(script);
     (game.*faults[draws.index_below(faults.size())])();
 }
