@@ -1,8 +1,12 @@
 //! Translates between openraft's memberships and Whitewater's lists of members.
 
+use std::collections::BTreeMap;
+
 use whitewater::Member;
 
-use crate::types::{LogId, Membership, StoredMembership};
+use crate::types::{Address, LogId, Membership, StoredMembership};
+
+pub type Addresses = BTreeMap<u64, Address>;
 
 /// The members as a status lists them, and the entry that they are from.
 #[derive(Clone)]
@@ -20,6 +24,10 @@ impl Configuration {
 pub fn initial(members: &[Member]) -> Membership {
     let voters = members.iter().filter(|member| member.is_voter()).map(|member| member.id);
     Membership::new_with_defaults(vec![voters.collect()], members.iter().map(|member| member.id))
+}
+
+pub fn addresses(members: &Membership) -> Addresses {
+    members.nodes().map(|(&id, &address)| (id, address)).collect()
 }
 
 pub fn listed(members: &Membership) -> Vec<Member> {

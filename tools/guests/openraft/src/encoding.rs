@@ -1,17 +1,18 @@
 //! Turns openraft's values into bytes and back. Its feature `serde` would slow the build, and
 //! doesn't cover the hints in rejections.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use openraft::raft::{
     AppendEntriesRequest, AppendError, ConflictHint, TransferLeaderError, TransferLeaderRequest,
     VoteRequest, VoteResponse,
 };
 
+use crate::configuration::{Addresses, addresses};
 use crate::leader_id::{LeaderId, Term};
 use crate::types::{
-    Address, Command, Entry, LogId, Membership, Payload, Snapshot, SnapshotMeta, StoredMembership,
-    Types, Vote,
+    Command, Entry, LogId, Membership, Payload, Snapshot, SnapshotMeta, StoredMembership, Types,
+    Vote,
 };
 
 pub trait Wire {
@@ -146,58 +147,32 @@ impl<T: Wire> Wire for Vec<T> {
     }
 }
 
-impl Wire for BTreeSet<u64> {
-    fn put(&self, out: &mut Vec<u8>) {
-        Vec::from_iter(self.iter().copied()).put(out);
-    }
+/// Implements `Wire` for a type with private fields, from two conversions.
+macro_rules! via {
+    ($type:ty, |$value:ident| $parts:expr, |$pattern:pat_param| $whole:expr) => {
+        impl Wire for $type {
+            fn put(&self, out: &mut Vec<u8>) {
+                let $value = self;
+                $parts.put(out);
+            }
 
-    fn take(from: &mut &[u8]) -> Self {
-        Self::from_iter(Vec::<u64>::take(from))
-    }
+            fn take(from: &mut &[u8]) -> Self {
+                let $pattern = Wire::take(from);
+                $whole
+            }
+        }
+    };
 }
 
-impl Wire for Membership {
-    fn put(&self, out: &mut Vec<u8>) {
-        self.get_joint_config().put(out);
-        Vec::from_iter(self.nodes().map(|(&id, &address)| (id, address))).put(out);
-    }
-
-    fn take(from: &mut &[u8]) -> Self {
-        let voters = Wire::take(from);
-        let addresses = BTreeMap::from_iter(Vec::<(u64, Address)>::take(from));
-        Self::new(voters, addresses).expect("each voter has an address")
-    }
-}
-
-impl Wire for StoredMembership {
-    fn put(&self, out: &mut Vec<u8>) {
-        self.log_id().put(out);
-        self.membership().put(out);
-    }
-
-    fn take(from: &mut &[u8]) -> Self {
-        Self::new(Wire::take(from), Wire::take(from))
-    }
-}
-
-impl Wire for ConflictHint<Types> {
-    fn put(&self, out: &mut Vec<u8>) {
-        self.log_ids.put(out);
-    }
-
-    fn take(from: &mut &[u8]) -> Self {
-        Self::new(Wire::take(from))
-    }
-}
-
-impl Wire for TransferLeaderRequest<Types> {
-    fn put(&self, out: &mut Vec<u8>) {
-        self.from_leader().put(out);
-        self.to_node_id().put(out);
-        self.last_log_id().copied().put(out);
-    }
-
-    fn take(from: &mut &[u8]) -> Self {
-        Self::new(Wire::take(from), Wire::take(from), Wire::take(from))
-    }
-}
+via!(BTreeSet<u64>, |it| Vec::from_iter(it.clone()), |ids| Self::from_iter::<Vec<_>>(ids));
+via!(Addresses, |it| Vec::from_iter(it.clone()), |pairs| Self::from_iter::<Vec<_>>(pairs));
+via!(StoredMembership, |it| (*it.log_id(), it.membership().clone()), |(a, b)| Self::new(a, b));
+via!(ConflictHint<Types>, |it| it.log_ids, |ids| Self::new(ids));
+via!(Membership, |it| (it.get_joint_config().clone(), addresses(it)), |(voters, nodes)| {
+    Self::new::<Addresses>(voters, nodes).expect("each voter has an address")
+});
+via!(
+    TransferLeaderRequest<Types>,
+    |it| (*it.from_leader(), (*it.to_node_id(), it.last_log_id().copied())),
+    |(vote, (to, last))| Self::new(vote, to, last)
+);

@@ -11,32 +11,35 @@ use whitewater::disk::{self, EntryKind, Save};
 use whitewater::task;
 
 use crate::encoding::{decode, encode};
-use crate::options::Options;
-use crate::saved::{saved_vote, value_of};
+use crate::promises::require;
+use crate::saved::value_of;
 use crate::status::Observer;
 use crate::types::{
     Command, Entry, LogId, Payload, Types, Vote, index_of, log_id, term_of, term_of_vote,
 };
 
+/// A key for the saves that have no other. `RaftLogStorage` demands that all writes are serialized,
+/// and saves with keys can't overtake each other. The state machine has files of its own.
+const ORDER: &str = "order";
+
 #[derive(Clone)]
 pub struct LogStore {
-    options: Options,
     observer: Rc<Observer>,
     /// Changes that need no write of their own, and are saved together with the next entries.
     deferred: Save,
 }
 
 impl LogStore {
-    pub fn new(options: Options, observer: Rc<Observer>) -> Self {
-        Self { options, observer, deferred: Save::new() }
+    pub fn new(observer: Rc<Observer>) -> Self {
+        Self { observer, deferred: Save::new() }
     }
 
     /// Waits until the save is durable, unless the option `flush` is `late`.
     async fn finish(&self, save: disk::SaveId) -> io::Result<()> {
-        if !self.options.flushes_late {
+        if !self.observer.options.is("flush", "late") {
             save.await;
         }
-        Ok(())
+        self.observer.storage_result()
     }
 }
 
@@ -45,9 +48,11 @@ impl RaftLogReader<Types> for LogStore {
         &mut self,
         range: R,
     ) -> io::Result<Vec<Entry>> {
-        if self.options.reads_slowly && self.observer.is_running() {
+        if self.observer.options.is("log-reads", "slow") && self.observer.is_running() {
             task::yield_now().await;
         }
+        let longest = self.observer.options.start.heartbeat_interval / 4;
+        self.observer.delay_if("log-reads", "late", longest).await;
         // Whitewater's indexes are one more than openraft's.
         let start = range.start_bound().map(|index| index + 1);
         let end = range.end_bound().map(|index| index + 1);
@@ -58,8 +63,18 @@ impl RaftLogReader<Types> for LogStore {
         }))
     }
 
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<Entry>> {
+        let mut entries = self.try_get_log_entries(start..end).await?;
+        // The library would take the next entries for those that it has asked for.
+        require(start + 1 >= disk::first_index(), "replication reads a purged entry");
+        if self.observer.options.is("log-reads", "short") {
+            entries.truncate(1 + (whitewater::random() % (end - start).max(1)) as usize);
+        }
+        Ok(entries)
+    }
+
     async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
-        Ok(saved_vote())
+        Ok(value_of("vote"))
     }
 }
 
@@ -86,9 +101,9 @@ impl RaftLogStorage<Types> for LogStore {
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {
         self.observer.commits(committed);
         let save = Save::new().key("committed", encode(&committed));
-        if self.options.saves_commit {
+        if self.observer.options.is("save-commit", "at-once") {
             self.finish(save.begin()).await?;
-        } else if self.options.defers_commit {
+        } else if self.observer.options.is("save-commit", "lazily") {
             self.deferred = save;
         }
         Ok(())
@@ -105,18 +120,26 @@ impl RaftLogStorage<Types> for LogStore {
     ) -> io::Result<()> {
         let first = disk::last_index() + 1;
         let entries: Vec<_> = entries.into_iter().zip(first..).map(stored).collect();
+        if self.observer.options.is("writes", "single") && self.observer.is_running() {
+            let config = self.observer.raft().config();
+            let limit = config.max_append_entries.max(Some(config.max_payload_entries));
+            require(Some(entries.len() as u64) <= limit, "an append exceeds max_append_entries");
+        }
         let has_members = entries.iter().any(|entry| entry.kind == EntryKind::Configuration);
-        let save = std::mem::take(&mut self.deferred).append(first, entries);
+        let save = std::mem::take(&mut self.deferred).key(ORDER, [1]).append(first, entries);
         let save = if has_members { self.observer.saves_members(save) } else { save.begin() };
+        self.observer.facts.last_append.set(save);
+        let observer = self.observer.clone();
         task::spawn(async move {
             save.await;
-            callback.io_completed(Ok(()));
+            callback.io_completed(observer.storage_result());
         });
         self.finish(save).await
     }
 
     async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
-        self.finish(self.observer.saves_members(Save::new().truncate(index_of(last) + 1))).await
+        let save = Save::new().key(ORDER, [1]).truncate(index_of(last) + 1);
+        self.finish(self.observer.saves_members(save)).await
     }
 
     async fn purge(&mut self, last: LogId) -> io::Result<()> {
@@ -127,9 +150,7 @@ impl RaftLogStorage<Types> for LogStore {
 /// Converts an entry that must get this index. The disk numbers entries by their positions, and so
 /// would repair a hole, or an append that the library hasn't made room for with `truncate_after`.
 fn stored((entry, index): (Entry, u64)) -> disk::Entry {
-    if index_of(Some(entry.log_id)) != index {
-        whitewater::fail("broken promise: an appended entry doesn't continue the log");
-    }
+    require(index_of(entry.log_id) == index, "an appended entry doesn't continue the log");
     let term = term_of(entry.log_id);
     match entry.payload {
         Payload::Blank => disk::Entry::noop(term),

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 use std::rc::Rc;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use futures_util::{Stream, StreamExt};
 use openraft::base::{BoxFuture, BoxStream};
@@ -14,30 +14,32 @@ use openraft::raft::{
 };
 use openraft::type_config::TypeConfigExt;
 use openraft::{RaftNetworkFactory, RaftNetworkV2};
+use whitewater::sync::oneshot;
 use whitewater::task;
 
 use crate::encoding::{Wire, decode};
 use crate::messages::{Place, Request};
-use crate::options::Options;
 use crate::status::Observer;
 use crate::types::{Address, Snapshot, Types, Vote};
 
 type Answer<T> = Result<T, RPCError<Types>>;
+type VoteAnswer = Answer<VoteResponse<Types>>;
 
 #[derive(Clone)]
-pub struct Network {
-    pub options: Options,
-    pub observer: Rc<Observer>,
-}
+pub struct Network(pub Rc<Observer>);
 
 impl RaftNetworkFactory<Types> for Network {
     type Network = Client;
 
-    async fn new_client(&mut self, to: u64, _: &Address) -> Client {
+    async fn new_client(&mut self, to: u64, address: &Address) -> Client {
+        let ((_alive, dropped), options) = (oneshot::channel(), &self.0.options);
         Client {
             network: self.clone(),
             to,
-            pipeline: self.options.pipeline,
+            address: *address,
+            _alive,
+            dropped: Some(dropped).into(),
+            pipeline: options.is("pipeline", "on").then_some(options.start.inflight as usize),
             has_timed_out: false.into(),
         }
     }
@@ -52,35 +54,55 @@ pub struct Client {
     to: u64,
     pipeline: Option<usize>,
     has_timed_out: Cell<bool>,
+    address: Address,
+    /// A channel that closes when the library drops this client.
+    _alive: oneshot::Sender<()>,
+    dropped: Cell<Option<oneshot::Receiver<()>>>,
 }
 
 impl Client {
+    /// Checks that the library drops this client once its vote or its address is outdated.
+    fn watch(&self, vote: Vote) {
+        let Some(dropped) = self.dropped.take() else { return };
+        let (observer, to, address) = (self.network.0.clone(), self.to, self.address);
+        task::spawn(async move {
+            let has_moved = || observer.metrics().membership_config.get_node(&to) != Some(&address);
+            let is_due = || vote != observer.vote.get() || has_moved();
+            observer.answer_if("an outdated connection stays open", is_due, dropped).await
+        });
+    }
+
     fn timeout(&self, request: &Request, rpc: &RPCOption) -> Duration {
-        let options = &self.network.options;
+        let options = &self.network.0.options;
         // For an append, the soft TTL is less than a heartbeat interval. On a slow network, no
         // append would ever succeed, so the request after a timeout gets more time.
-        if options.tries_soft_ttl && !self.has_timed_out.get() {
+        if options.is("timeout", "soft-ttl") && !self.has_timed_out.get() {
             return rpc.soft_ttl();
         }
         // A lost heartbeat holds back the next one, so waiting long would cause an election.
         let holds_back_others = matches!(request, Request::Append(..) | Request::Snapshot(..));
-        if options.waits_long && !holds_back_others {
-            options.timeout * 10
-        } else {
-            options.timeout
-        }
+        let factor = if options.is("timeout", "long") && !holds_back_others { 10 } else { 1 };
+        options.start.election_timeout_min * factor
     }
 
     async fn ask<T: Wire>(&self, request: Request, rpc: RPCOption) -> Answer<T> {
-        let Network { options, observer } = &self.network;
+        let observer = &self.network.0;
         observer.sends(&request);
-        let timeout = self.timeout(&request, &rpc);
+        if let Request::Append(append, _) = &request {
+            self.watch(append.vote);
+        }
+        let (timeout, sent_at) = (self.timeout(&request, &rpc), Instant::now());
         let call = whitewater::call(self.to, request.message(self.to));
         let result = task::timeout(timeout, call).await;
         let is_silent = self.has_timed_out.replace(result.is_err());
         match result {
-            Ok(reply) => Ok(decode(&reply)),
-            Err(error) if is_silent && options.reports_unreachable => {
+            Ok(reply) => {
+                let mut answered = observer.facts.answered.borrow_mut();
+                let time = answered.entry(self.to).or_insert(sent_at);
+                *time = sent_at.max(*time);
+                Ok(decode(&reply))
+            }
+            Err(error) if is_silent && observer.options.is("error", "unreachable") => {
                 Err(Unreachable::new(&error).into())
             }
             Err(error) => Err(NetworkError::new(&error).into()),
@@ -93,9 +115,13 @@ impl RaftNetworkV2<Types> for Client {
 
     async fn append_entries(
         &mut self,
-        request: AppendEntriesRequest<Types>,
+        mut request: AppendEntriesRequest<Types>,
         rpc: RPCOption,
     ) -> Answer<AppendResult<Types>> {
+        if self.network.0.options.is("appends", "partial") {
+            let count = request.entries.len();
+            request.entries.truncate(whitewater::random() as usize % (4 * count + 1));
+        }
         self.ask(Request::Append(request, None), rpc).await
     }
 
@@ -115,19 +141,11 @@ impl RaftNetworkV2<Types> for Client {
         Box::pin(std::future::ready(Ok(calls.buffered(inflight).boxed_local())))
     }
 
-    async fn vote(
-        &mut self,
-        request: VoteRequest<Types>,
-        rpc: RPCOption,
-    ) -> Answer<VoteResponse<Types>> {
+    async fn vote(&mut self, request: VoteRequest<Types>, rpc: RPCOption) -> VoteAnswer {
         self.ask(Request::Vote(request), rpc).await
     }
 
-    async fn pre_vote(
-        &mut self,
-        request: VoteRequest<Types>,
-        rpc: RPCOption,
-    ) -> Answer<VoteResponse<Types>> {
+    async fn pre_vote(&mut self, request: VoteRequest<Types>, rpc: RPCOption) -> VoteAnswer {
         self.ask(Request::PreVote(request), rpc).await
     }
 

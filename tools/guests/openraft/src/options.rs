@@ -1,5 +1,6 @@
 //! The options of the adapter, and the configuration of openraft that follows from them.
 
+use std::rc::Rc;
 use std::time::Duration;
 
 use openraft::{Config, SnapshotPolicy, StepDownPolicy};
@@ -16,8 +17,20 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "flush", values: &["late", "awaited"] },
     // The store writes the commit index with its next entries, or by itself, or never.
     Switch { name: "save-commit", values: &["lazily", "at-once", "off"] },
-    // Other tasks can run while the store reads entries.
-    Switch { name: "log-reads", values: &["instant", "slow"] },
+    // The store lets other tasks run while it reads entries, or takes time, or returns only some.
+    Switch { name: "log-reads", values: &["instant", "slow", "late", "short"] },
+    // The state machine survives a crash through its snapshots, or persists each batch.
+    Switch { name: "machine", values: &["transient", "persistent"] },
+    // The state machine takes time to build and install a snapshot, or declines half of the builds.
+    Switch { name: "snapshots", values: &["prompt", "slow", "declined"] },
+    // Commands go to `client_write`, or to `client_write_many`, perhaps with a condition.
+    Switch { name: "writes", values: &["single", "batched", "conditional"] },
+    // With `mixed`, each read or membership change draws one of the calls that can do it.
+    Switch { name: "calls", values: &["plain", "mixed"] },
+    // Before a shutdown, the store and the state machine may begin to return errors.
+    Switch { name: "stop", values: &["clean", "failing"] },
+    // Without a pipeline, the transport may send only the first entries of an append.
+    Switch { name: "appends", values: &["whole", "partial"] },
     // The transport implements `stream_append`, and doesn't wait for each reply.
     Switch { name: "pipeline", values: &["off", "on"] },
     // The transport carries the hints of rejections.
@@ -36,58 +49,39 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "local-leases", values: &["off", "on"] },
     Switch { name: "leader-restore", values: &["on", "off"] },
     Switch { name: "quorum-probe", values: &["off", "on"] },
-    Switch { name: "step-down", values: &["later", "at-once"] },
+    Switch { name: "step-down", values: &["later", "at-once", "never"] },
     Switch { name: "heartbeats", values: &["always", "when-idle"] },
     Switch { name: "early-broadcast", values: &["off", "on"] },
     Switch { name: "linger-ms", values: &["0", "1"] },
     Switch { name: "channels", values: &["large", "tiny"] },
     Switch { name: "apply-buffer", values: &["bounded", "unbounded"] },
-    Switch { name: "own-snapshots", values: &["5000", "20"] },
-    Switch { name: "purge-batch", values: &["1", "8"] },
+    Switch { name: "own-snapshots", values: &["5000", "20", "1", "never"] },
+    Switch { name: "purge-batch", values: &["1", "8", "0"] },
+    Switch { name: "merge-limit", values: &["4096", "2", "0"] },
 ];
 
 /// The choices that openraft leaves to its application.
-#[derive(Clone, Copy)]
+#[derive(Clone)]
 pub struct Options {
-    pub flushes_late: bool,
-    pub saves_commit: bool,
-    pub defers_commit: bool,
-    pub reads_slowly: bool,
-    /// The most requests in flight, if there is a pipeline.
-    pub pipeline: Option<usize>,
-    pub sends_hints: bool,
-    pub timeout: Duration,
-    pub tries_soft_ttl: bool,
-    pub waits_long: bool,
-    pub reports_unreachable: bool,
-    pub followers_read: bool,
-    pub relaxes_reads: bool,
+    pub start: Rc<Start>,
+    /// The longest election timeout.
+    pub patience: Duration,
     /// The length of a leader's lease for reads, or `None` if each read asks a quorum.
     pub lease: Option<Duration>,
 }
 
 impl Options {
     pub fn new(start: &Start) -> Self {
-        let is = |name, value| start.option(name) == value;
         // Followers refuse votes for the longest election timeout. The library's `LeaseRead` uses
         // all of that, so an application whose clocks drift must subtract a margin.
-        let promise = start.election_timeout_max;
-        let margin = promise * 2 * start.drift_bound_ppm / 1_000_000;
-        Self {
-            flushes_late: is("flush", "late"),
-            saves_commit: is("save-commit", "at-once"),
-            defers_commit: is("save-commit", "lazily"),
-            reads_slowly: is("log-reads", "slow"),
-            pipeline: is("pipeline", "on").then_some(start.inflight as usize),
-            sends_hints: is("hints", "on"),
-            tries_soft_ttl: is("timeout", "soft-ttl"),
-            timeout: start.election_timeout_min,
-            waits_long: is("timeout", "long"),
-            reports_unreachable: is("error", "unreachable"),
-            followers_read: is("follower-reads", "on"),
-            relaxes_reads: is("relaxed-reads", "on"),
-            lease: start.lease_reads.then_some(promise.saturating_sub(margin)),
-        }
+        let patience = start.election_timeout_max;
+        let margin = patience * 2 * start.drift_bound_ppm / 1_000_000;
+        let lease = start.lease_reads.then_some(patience.saturating_sub(margin));
+        Self { start: start.clone().into(), patience, lease }
+    }
+
+    pub fn is(&self, name: &str, value: &str) -> bool {
+        self.start.option(name) == value
     }
 }
 
@@ -101,7 +95,7 @@ pub fn config(start: &Start) -> Config {
     let usual = Config::default();
     let scaled = |ms: u64| (ms * shortest).div_ceil(usual.election_timeout_min);
     let channel_size = is("channels", "tiny").then_some(1);
-    let step_down = if is("step-down", "later") { scaled(150) } else { 0 };
+    let snapshots = start.option("own-snapshots").parse();
     Config {
         heartbeat_interval: heartbeat,
         election_timeout_min: shortest,
@@ -115,7 +109,11 @@ pub fn config(start: &Start) -> Config {
         enable_local_lease_read: Some(is("local-leases", "on")),
         enable_leader_restore: Some(is("leader-restore", "on")),
         quorum_loss_probe_interval: is("quorum-probe", "on").then_some(2 * longest),
-        removed_leader_step_down: StepDownPolicy::After(step_down),
+        removed_leader_step_down: match start.option("step-down") {
+            "later" => StepDownPolicy::After(scaled(150)),
+            "at-once" => StepDownPolicy::After(0),
+            _ => StepDownPolicy::Never,
+        },
         heartbeat_min_interval: is("heartbeats", "when-idle").then_some(heartbeat - 1),
         broadcast_submitted_on_append: Some(is("early-broadcast", "on")),
         api_batch_linger_ms: Some(number("linger-ms")),
@@ -123,7 +121,9 @@ pub fn config(start: &Start) -> Config {
         notification_channel_size: channel_size,
         state_machine_channel_size: channel_size,
         enable_unbounded_state_machine_buffer: Some(is("apply-buffer", "unbounded")),
-        snapshot_policy: SnapshotPolicy::LogsSinceLast(number("own-snapshots")),
+        snapshot_policy: snapshots.map_or(SnapshotPolicy::Never, SnapshotPolicy::LogsSinceLast),
+        max_append_entries: Some(number("merge-limit")),
+        api_batch_capacity: Some(number("merge-limit")),
         purge_batch_size: number("purge-batch"),
         ..usual
     }

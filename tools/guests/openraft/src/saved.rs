@@ -1,14 +1,10 @@
-//! Reads the vote, the snapshot, and the members from the simulated disk.
+//! Reads the keys, the snapshot, and the members from the simulated disk.
 
 use whitewater::disk::{self, EntryKind};
 
 use crate::configuration::Configuration;
 use crate::encoding::{Wire, decode};
-use crate::types::{Snapshot, StoredMembership, Vote, index_of, log_id};
-
-pub fn saved_vote() -> Option<Vote> {
-    value_of("vote")
-}
+use crate::types::{Snapshot, StoredMembership, index_of, log_id};
 
 /// Decodes the value that the log store has saved under this key.
 pub fn value_of<T: Wire>(key: &str) -> Option<T> {

@@ -1,23 +1,27 @@
-//! The state of one server. `lib.rs`, `clients.rs`, and `service.rs` have its methods.
+//! The state of one server. The other files add methods to it, each for one concern.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use openraft::raft::AppendEntriesRequest;
-use whitewater::Reply;
-use whitewater::sync::mpsc;
+use whitewater::sync::{mpsc, watch};
+use whitewater::{Reply, RequestId};
 
 use crate::machine::Raft;
 use crate::options::Options;
 use crate::status::Observer;
-use crate::types::Types;
+use crate::types::{Command, Types};
 
 pub struct Server {
     pub raft: Raft,
     pub options: Options,
     pub observer: Rc<Observer>,
     pub streams: RefCell<VecDeque<Stream>>,
+    /// The commands for the next batch.
+    pub gathered: RefCell<Vec<(RequestId, Command)>>,
+    /// Makes the application drop the futures of all calls that are in progress.
+    pub cancellations: watch::Sender<()>,
 }
 
 /// A request in a pipeline, and the way to answer it.

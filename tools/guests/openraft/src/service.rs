@@ -1,9 +1,7 @@
 //! Passes the requests of other servers to openraft, and sends its replies.
 
-use std::cell::RefCell;
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::pin::pin;
-use std::rc::Rc;
 
 use futures_util::{StreamExt, stream};
 use openraft::raft::{AppendError, AppendResult};
@@ -66,19 +64,20 @@ impl Server {
 
     fn open_stream(&self, id: u64) -> Stream {
         let (ordered, appends) = mpsc::channel::<Append>(usize::MAX);
-        let callers = Rc::new(RefCell::new(VecDeque::new()));
-        let requests =
-            stream::unfold((appends, callers.clone()), async |(mut appends, callers)| {
-                let (request, reply) = appends.recv().await?;
-                callers.borrow_mut().push_back((request.vote, reply));
-                Some((request, (appends, callers)))
-            });
-        let (results, options) = (self.raft.stream_append(requests), self.options);
+        let (queue, mut callers) = mpsc::channel(usize::MAX);
+        let requests = stream::unfold((appends, queue), async |(mut appends, queue)| {
+            let (request, reply) = appends.recv().await?;
+            queue.try_send((request.vote, reply)).ok()?;
+            Some((request, (appends, queue)))
+        });
+        let (results, observer) = (self.raft.stream_append(requests), self.observer.clone());
         task::spawn_named("replies of a stream", async move {
             let mut results = pin!(results);
-            while let Some(Ok(result)) = results.next().await {
-                let (leader, reply) = callers.borrow_mut().pop_front().expect("it had a request");
-                reply.send(append_reply(&options, leader, result));
+            while let Some((leader, reply)) = callers.recv().await
+                && let Some(Ok(result)) =
+                    observer.answer("a request gets no reply", results.next()).await
+            {
+                reply.send(append_reply(&observer.options, leader, result));
             }
         });
         Stream { id, next: 0, early: BTreeMap::new(), ordered }
@@ -87,7 +86,7 @@ impl Server {
 
 fn append_reply(options: &Options, leader: Vote, mut result: AppendResult<Types>) -> Message {
     if let Err(AppendError::Conflict { hint, .. }) = &mut result
-        && !options.sends_hints
+        && !options.is("hints", "on")
     {
         *hint = None;
     }

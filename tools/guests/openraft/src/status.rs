@@ -7,30 +7,31 @@
 //! takes from the metrics what belongs to the same vote or the same log.
 
 use std::cell::{Cell, OnceCell, RefCell};
-use std::time::{Duration, Instant};
+use std::time::Instant;
 
 use openraft::ServerState;
 use openraft::async_runtime::WatchReceiver;
-use openraft::metrics::RaftDataMetrics;
 use whitewater::disk::{self, Save, SaveId};
 use whitewater::sync::watch;
 use whitewater::{Role, Status};
 
 use crate::configuration::Configuration;
+use crate::machine::Raft;
 use crate::messages::Request;
+use crate::options::Options;
+use crate::promises::{Facts, require};
 use crate::runtime::Kit;
-use crate::saved::{saved_members, saved_vote};
-use crate::types::{LogId, Metrics, Types, Vote, index_of, term_of, term_of_vote};
-
-type Watched<T> = Kit<watch::Receiver<T>>;
+use crate::saved::{saved_members, value_of};
+use crate::types::{LogId, Metrics, Vote, index_of, term_of, term_of_vote};
 
 pub struct Observer {
     id: u64,
-    lease: Option<Duration>,
-    metrics: OnceCell<Watched<Metrics>>,
-    data: OnceCell<Watched<RaftDataMetrics<Types>>>,
+    pub options: Options,
+    pub facts: Facts,
+    raft: OnceCell<Raft>,
+    metrics: OnceCell<Kit<watch::Receiver<Metrics>>>,
     /// The vote that the library has saved last.
-    vote: Cell<Vote>,
+    pub vote: Cell<Vote>,
     /// True if `vote` was saved since the last restart. If it names this server, the server is then
     /// a candidate or a leader.
     has_voted: Cell<bool>,
@@ -41,31 +42,52 @@ pub struct Observer {
     /// this, the server has no lease.
     transferred: Cell<Option<Vote>>,
     commit_index: Cell<u64>,
-    applied_index: Cell<u64>,
     saved_members: RefCell<Configuration>,
 }
 
 impl Observer {
-    pub fn new(id: u64, lease: Option<Duration>) -> Self {
+    pub fn new(id: u64, options: Options) -> Self {
         Self {
             id,
-            lease,
+            options,
+            facts: Facts::default(),
+            raft: OnceCell::new(),
             metrics: OnceCell::new(),
-            data: OnceCell::new(),
-            vote: saved_vote().unwrap_or(Vote::new(0, id)).into(),
+            vote: value_of("vote").unwrap_or(Vote::new(0, id)).into(),
             has_voted: false.into(),
             pre_voted_at: None.into(),
             transferred: None.into(),
             commit_index: 0.into(),
-            applied_index: 0.into(),
             saved_members: saved_members().into(),
         }
     }
 
     /// Begins to follow the library's metrics. Call it once the library has started.
-    pub fn watch(&self, metrics: Watched<Metrics>, data: Watched<RaftDataMetrics<Types>>) {
-        self.metrics.get_or_init(|| metrics);
-        self.data.get_or_init(|| data);
+    pub fn watch(&self, raft: &Raft) {
+        self.metrics.get_or_init(|| raft.metrics());
+        self.raft.get_or_init(|| raft.clone());
+    }
+
+    pub fn raft(&self) -> &Raft {
+        self.raft.get().expect("it is running")
+    }
+
+    /// Returns the latest metrics. The library blocks while they are borrowed.
+    pub fn metrics(&self) -> watch::Ref<'_, Metrics> {
+        self.metrics.get().expect("it is running").borrow_watched()
+    }
+
+    pub fn last_log(&self) -> Option<LogId> {
+        self.raft().data_metrics().borrow_watched().last_log
+    }
+
+    /// Checks that the library had a reason to stop, or to drop a responder.
+    pub fn check_stop(&self) {
+        match &self.metrics().running_state {
+            _ if self.facts.may_stop.get() => {}
+            Ok(()) => require(false, "a call is dropped while the library runs"),
+            Err(error) => whitewater::fail(error),
+        }
     }
 
     /// Returns false while the library recovers its state from the disk.
@@ -97,7 +119,7 @@ impl Observer {
 
     pub fn applies(&self, last: Option<LogId>) {
         self.commits(last);
-        self.applied_index.set(index_of(last));
+        self.facts.applied.set(last);
     }
 
     pub fn sends(&self, request: &Request) {
@@ -113,12 +135,9 @@ impl Observer {
         }
     }
 
-    pub fn applied_index(&self) -> u64 {
-        self.applied_index.get()
-    }
-
     pub fn status(&self) -> Status {
-        let metrics = &*self.metrics.get().expect("it is running").borrow_watched();
+        let metrics = &*self.metrics();
+        self.check(metrics);
         let committed = metrics.local_committed;
         if index_of(committed) > self.commit_index.get() && is_saved(committed) {
             self.commits(committed);
@@ -133,7 +152,7 @@ impl Observer {
         let mut status = Status {
             term: term_of_vote(&vote),
             commit_index: self.commit_index.get(),
-            applied_index: self.applied_index.get(),
+            applied_index: index_of(self.facts.applied.get()),
             members,
             members_index: index_of(entry),
             ..Status::default()
@@ -173,7 +192,7 @@ impl Observer {
 
     /// Returns true if the metrics are neither behind the log on the disk, nor ahead of it.
     fn describes_log(&self) -> bool {
-        let last = self.data.get().expect("it is running").borrow_watched().last_log;
+        let last = self.last_log();
         index_of(last) == disk::last_index()
             && is_saved(last)
             && index_of(last) >= index_of(self.saved_members.borrow().entry)
@@ -182,7 +201,7 @@ impl Observer {
     /// Returns the end of the leader's lease. Returns `None` before its first commit in this term,
     /// because its reads wait for that, and once it has begun a transfer.
     fn lease_end(&self, metrics: &Metrics) -> Option<Instant> {
-        let (lease, vote) = (self.lease?, self.vote.get());
+        let (lease, vote) = (self.options.lease?, self.vote.get());
         let serves_reads = term_of(metrics.local_committed) == term_of_vote(&vote)
             && self.transferred.get() != Some(vote);
         Some(metrics.last_quorum_acked.filter(|_| serves_reads)?.into_inner() + lease)

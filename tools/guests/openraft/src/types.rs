@@ -9,7 +9,7 @@ use crate::leader_id::{LeaderId, Term};
 openraft::declare_raft_types!(
     pub Types:
         D = Command,
-        R = (),
+        R = (LogId, Vec<u8>), // the entry that was applied, and its command
         Node = Address,
         LeaderId = LeaderId,
         AsyncRuntime = crate::runtime::Runtime,
