@@ -8,6 +8,7 @@ use raft::{RawNode, Ready, SnapshotStatus, StateRole};
 use whitewater::disk::SaveId;
 use whitewater::{Event, Member, RequestId, Start};
 
+use crate::limits::Limits;
 use crate::options::{Settings, tick_length};
 use crate::promises::Announced;
 use crate::store::Store;
@@ -15,6 +16,7 @@ use crate::store::Store;
 pub struct Adapter {
     pub node: RawNode<Store>,
     pub announced: Announced,
+    pub limits: Limits,
     pub settings: Settings,
     pub now: Instant,
     pub ticks: Ticks,

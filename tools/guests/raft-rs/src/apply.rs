@@ -4,10 +4,13 @@ use raft::eraftpb::Entry;
 use whitewater::disk::EntryKind;
 
 use crate::adapter::{Adapter, Batch};
-use crate::store;
+use crate::promises::require;
+use crate::{limits, store};
 
 impl Adapter {
     pub fn apply_soon(&mut self, entries: Vec<Entry>) {
+        let fits = limits::fit(&entries, self.limits.applying_bytes);
+        require(fits, "a Ready exceeds max_committed_size_per_ready");
         if !entries.is_empty() {
             self.batches.push_back(Batch { entries, due: self.now + whitewater::apply_delay() });
         }

@@ -9,6 +9,7 @@
 mod adapter;
 mod apply;
 mod configuration;
+mod limits;
 mod logging;
 mod members;
 mod operations;
@@ -50,7 +51,8 @@ impl Server for Adapter {
                 | Supports::LATE_APPLYING
                 | Supports::PRIORITIES
                 | Supports::RETRIES_SOON,
-            needs: Needs::NEW_IDS | Needs::RETIREMENT,
+            // `on_persist_ready` says that Readies must be persisted in order.
+            needs: Needs::NEW_IDS | Needs::RETIREMENT | Needs::ONE_LOG,
             obeys: Obeys::INFLIGHT | Obeys::KEEP,
             options: [options::OPTIONS, version::OPTIONS].concat(),
             operations: operations::names(),
@@ -67,6 +69,7 @@ impl Server for Adapter {
             members: configuration::listed(&node.store().members),
             announced: promises::Announced::new(&node),
             node,
+            limits: limits::Limits::new(&config),
             settings: Settings::new(start),
             now: Instant::now(),
             ticks: Ticks::new(start),

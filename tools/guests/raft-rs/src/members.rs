@@ -5,7 +5,7 @@ use raft::prelude::*;
 use whitewater::Change;
 
 use crate::adapter::Adapter;
-use crate::{configuration, status};
+use crate::{configuration, rejections, status};
 
 impl Adapter {
     /// Proposes the planned changes as one entry. The library ignores them while another change is
@@ -68,11 +68,17 @@ impl Adapter {
                 self.members = configuration::listed(&members);
                 self.node.mut_store().change_members(members, entry.index);
             }
+            // A leader appends any empty change in a joint configuration, but only the one with the
+            // transition `Auto` is valid. All servers get the same error for the others.
+            Err(_) if entry.context[..] == rejections::MAY_BE_INVALID => {}
             Err(error) => whitewater::fail(error),
         }
         if self.settings.steps_down && self.leads() && !self.node.raft.promotable() {
-            let term = self.node.raft.term;
-            self.node.raft.become_follower(term, raft::INVALID_ID);
+            // An earlier change of this batch may have left messages, which `advance` accepts only
+            // from a leader.
+            let messages = std::mem::take(&mut self.node.raft.msgs);
+            self.send(messages);
+            self.node.raft.become_follower(self.node.raft.term, raft::INVALID_ID);
         }
     }
 }

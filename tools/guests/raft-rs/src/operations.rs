@@ -22,6 +22,9 @@ const OPERATIONS: &[(&str, Operation)] = &[
     ("reconfigure", Adapter::reconfigure),
     ("reject-change", Adapter::propose_rejected_change),
     ("delay-ready", Adapter::delay_ready),
+    ("propose-nothing", Adapter::propose_nothing),
+    // The target may be this server, a learner, no member, or the invalid ID 0.
+    ("transfer", |adapter, random| adapter.node.transfer_leader(random % 7)),
 ];
 
 pub fn names() -> Vec<&'static str> {
@@ -93,8 +96,8 @@ impl Adapter {
     fn reconfigure(&mut self, random: u64) {
         self.node.skip_bcast_commit(random & 1 == 1);
         self.node.set_batch_append(self.settings.batches_appends && random & 2 == 2);
-        let applying_bytes = [0, 100, raft::NO_LIMIT][(random >> 2) as usize % 3];
-        self.node.raft.set_max_committed_size_per_ready(applying_bytes);
+        self.limits.applying_bytes = [0, 100, raft::NO_LIMIT][(random >> 2) as usize % 3];
+        self.node.raft.set_max_committed_size_per_ready(self.limits.applying_bytes);
     }
 
     /// Keeps the application busy for up to an election timeout. The library then gets all events

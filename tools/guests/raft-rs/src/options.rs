@@ -13,6 +13,8 @@ use crate::version;
 pub const OPTIONS: &[Switch] = &[
     // Whether the application waits for a Ready's save, and takes a Ready after each event.
     Switch { name: "ready", values: &["sync", "sync-each", "async"] },
+    // Whether a Ready is one save, or one for each of its parts.
+    Switch { name: "saves", values: &["atomic", "split"] },
     // Whether `ready async` reports each durable Ready, or only the last of several, as TiKV does.
     Switch { name: "persist-reports", values: &["each", "last"] },
     // Whether `ready async` reports a durable Ready before the events that wait, or after them.
@@ -45,7 +47,7 @@ pub const OPTIONS: &[Switch] = &[
     Switch { name: "batch-append", values: &["off", "on"] },
     Switch { name: "skip-bcast-commit", values: &["off", "on"] },
     Switch { name: "message-bytes", values: &["1048576", "0", "200"] },
-    Switch { name: "uncommitted-bytes", values: &["unlimited", "64", "512"] },
+    Switch { name: "uncommitted-bytes", values: &["unlimited", "64", "512", "0"] },
     Switch { name: "applying-bytes", values: &["unlimited", "0", "100"] },
 ];
 
@@ -73,7 +75,6 @@ pub struct Settings {
     pub batches_proposals: bool,
     pub trusts_auto_leave: bool,
     pub batches_appends: bool,
-    pub limits_uncommitted: bool,
     pub forwards: bool,
     pub reports_losses: bool,
     pub reports_late: bool,
@@ -102,7 +103,6 @@ impl Settings {
             batches_proposals: start.option("proposals") == "batched",
             trusts_auto_leave: start.option("auto-leave") == "trusted",
             batches_appends: start.option("batch-append") == "on",
-            limits_uncommitted: start.option("uncommitted-bytes") != "unlimited",
             forwards: start.option("forwarding") == "on",
             reports_losses: start.option("loss-reports") == "on",
             reports_late: start.option("send-reports") == "late",

@@ -28,19 +28,20 @@ impl Adapter {
         let mut ready = self.node.ready();
         self.announced.follow(&ready);
         promises::check_entries(&ready);
+        self.limits.check_uncommitted(&self.node, &ready);
         if ready.ss().is_some() && self.leads() {
             self.settings.newer.set_on_leader(&mut self.node.raft);
         }
         self.send(ready.take_messages());
         self.serve_reads(ready.take_read_states());
-        let save = match self.node.mut_store().prepare(&ready) {
-            None => SaveId::default(),
-            Some(save) if self.settings.ready == Loop::SyncEach => {
-                save.sync();
-                SaveId::default()
+        let mut save = SaveId::default();
+        for part in self.node.mut_store().prepare(&ready) {
+            if self.settings.ready == Loop::SyncEach {
+                part.sync();
+            } else {
+                save = part.begin();
             }
-            Some(save) => save.begin(),
-        };
+        }
         let snapshot = (!ready.snapshot().is_empty()).then(|| ready.snapshot().clone());
         if snapshot.is_some() {
             // The library already uses the snapshot's members. A waiting batch may hold an older

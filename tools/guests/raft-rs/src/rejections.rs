@@ -1,7 +1,7 @@
 //! Changes of members that the application rejects when it applies them, as TiKV does with one that
 //! was planned for an earlier configuration.
 
-use protobuf::Message as _;
+use protobuf::{Message as _, ProtobufEnum};
 use raft::prelude::*;
 
 use crate::adapter::Adapter;
@@ -12,6 +12,8 @@ use crate::promises::require;
 const REJECTED_ID: u64 = 66;
 /// The context of its entry. The store keeps one byte of a context.
 const CONTEXT: [u8; 1] = *b"R";
+/// The context of an empty change, for which `apply_conf_change` may return an error.
+pub const MAY_BE_INVALID: [u8; 1] = *b"E";
 
 impl Adapter {
     /// Proposes a change that never takes effect. So a follower may forward it, unlike a planned
@@ -24,6 +26,16 @@ impl Adapter {
             0 => self.node.propose_conf_change(CONTEXT.to_vec(), change),
             _ => self.node.propose_conf_change(CONTEXT.to_vec(), v2),
         };
+    }
+
+    /// Proposes an empty command, or an empty change with one of the three transitions. With
+    /// `Auto`, that ends a joint configuration.
+    pub fn propose_nothing(&mut self, random: u64) {
+        let Some(transition) = ConfChangeTransition::from_i32(random as i32 & 3) else {
+            return drop(self.node.propose(Vec::new(), Vec::new()));
+        };
+        let change = ConfChangeV2 { transition, ..Default::default() };
+        let _ = self.node.propose_conf_change(MAY_BE_INVALID.to_vec(), change);
     }
 
     /// Returns true for an entry of `propose_rejected_change`. The application may skip

@@ -40,8 +40,8 @@ impl Adapter {
     /// reached `max_uncommitted_size`, which takes an unapplied entry.
     pub fn check_dropped_proposal(&self) {
         let raft = &self.node.raft;
-        let may_be_full =
-            self.settings.limits_uncommitted && self.applied < raft.raft_log.last_index();
+        let may_be_full = self.limits.uncommitted_bytes != raft::NO_LIMIT
+            && self.applied < raft.raft_log.last_index();
         let has_reason =
             raft.prs().get(raft.id).is_none() || raft.lead_transferee.is_some() || may_be_full;
         require(!self.leads() || has_reason, "a leader drops a proposal without a reason");

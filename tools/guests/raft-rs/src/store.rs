@@ -34,6 +34,7 @@ pub struct Store {
     /// The index of the entry that `members` is from, or 0 if it is from a snapshot.
     pub members_index: u64,
     keep: u64,
+    splits_saves: bool,
     fetches_later: bool,
     queues_fetches: bool,
     /// The reads of log entries that run in the background, each with the time at which it ends.
@@ -51,35 +52,44 @@ impl Store {
                 .map_or_else(|| configuration::initial(&start.members), members_in),
             members_index: 0,
             keep: start.keep,
+            splits_saves: start.option("saves") == "split",
             fetches_later: CAN_FETCH && start.option("async-fetch") != "off",
             queues_fetches: CAN_FETCH && start.option("async-fetch") == "queued",
             fetches: RefCell::default(),
         }
     }
 
-    /// Returns the save for a Ready. A new commit index alone waits for the next save.
-    pub fn prepare(&mut self, ready: &Ready) -> Option<Save> {
+    /// Returns the saves for a Ready. A new commit index alone waits for the next save.
+    ///
+    /// With `saves split`, they have the order of the crate's documentation: the snapshot, the
+    /// entries, and the `HardState`.
+    pub fn prepare(&mut self, ready: &Ready) -> Vec<Save> {
         self.commit = ready.hs().map_or(self.commit, |state| state.commit);
+        let (mut saves, mut save, splits) = (Vec::new(), Save::new(), self.splits_saves);
         if !ready.must_sync() {
-            return None;
+            return saves;
         }
-        let mut save = self.new_save();
-        if let Some(state) = ready.hs() {
-            save = save.vote(state.term, Some(state.vote));
-        }
-        let entries = ready.entries().iter().map(saved_entry);
+        let mut first = ready.entries().first().map(|entry| entry.index);
         if !ready.snapshot().is_empty() {
             let metadata @ &SnapshotMetadata { index, term, .. } = ready.snapshot().get_metadata();
             (self.members, self.members_index) = (metadata.get_conf_state().clone(), 0);
-            let snapshot = self.next_snapshot(index, term, ready.snapshot().data.to_vec());
-            // The library has dropped its whole log, even if that continues the snapshot.
-            save = save.snapshot(snapshot).append(index + 1, entries);
+            save = save.snapshot(self.next_snapshot(index, term, ready.snapshot().data.to_vec()));
             save = save.snapshot_members(configuration::listed(&self.members));
-            save = save.key(COMPACTED_TERM, term.to_le_bytes());
-        } else if let Some(first) = ready.entries().first() {
-            save = save.append(first.index, entries);
+            // As in `MemStorage`, a snapshot brings its own commit index.
+            save = save.key(COMPACTED_TERM, term.to_le_bytes()).key(COMMIT, index.to_le_bytes());
+            // The library has dropped its whole log, even if that continues the snapshot.
+            first = Some(index + 1);
+            saves.extend(splits.then(|| std::mem::take(&mut save).truncate(index + 1)));
         }
-        Some(save)
+        if let Some(first) = first {
+            save = save.append(first, ready.entries().iter().map(saved_entry));
+            saves.extend(splits.then(|| std::mem::take(&mut save)));
+        }
+        if let Some(state) = ready.hs() {
+            save = save.vote(state.term, Some(state.vote));
+        }
+        saves.push(save.key(COMMIT, self.commit.to_le_bytes()));
+        saves
     }
 
     /// Records an applied change of members. Saves the commit index, so that a restart applies the

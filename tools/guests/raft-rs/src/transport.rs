@@ -18,6 +18,7 @@ impl Adapter {
         for message in &messages {
             // Whitewater would deliver such a message, but a real transport would drop it.
             require(message.to != self.node.raft.id, "a Ready has a message to its own server");
+            self.limits.check_message(message);
             whitewater::send(message.to, labelled(message));
             let deadline = || self.now + self.settings.election_timeout;
             let Deadlines { answers, receipts, .. } = &mut self.deadlines;
@@ -32,6 +33,7 @@ impl Adapter {
 
     pub fn receive(&mut self, from: u64, data: Vec<u8>) {
         self.deadlines.answers.remove(&from);
+        self.limits.reopen_window(&self.node, from);
         if data.is_empty() {
             self.deadlines.receipts.remove(&from);
             return self.report(from, SendReport::Snapshot(SnapshotStatus::Finish));
@@ -81,6 +83,7 @@ impl Adapter {
     }
 
     fn report_now(&mut self, id: u64, report: SendReport) {
+        self.limits.reopen_window(&self.node, id);
         match report {
             SendReport::Unreachable => self.node.report_unreachable(id),
             SendReport::Snapshot(status) => self.node.report_snapshot(id, status),
