@@ -21,10 +21,16 @@ type logStore struct {
 	entries     map[uint64]*raft.Log
 	first, last uint64
 	hidesFirst  bool // Whitewater's disk has entry 1, but the library must get it from a leader
+
+	reads    readFaults
+	staged   []ww.Key // the commit index for the next StoreLogs
+	highest  uint64   // the highest index that the log has had since this start
+	trailing uint64   // the lowest TrailingLogs since this start
 }
 
 func newLogStore(n *sim.Node, faults *storeErrors, snapshots *snapshotStore) *logStore {
 	s := &logStore{node: n, faults: faults, snapshots: snapshots, entries: map[uint64]*raft.Log{}}
+	s.trailing = n.Keep
 	if s.hidesFirst = joinsEmpty(n); s.hidesFirst {
 		return s
 	}
@@ -46,6 +52,7 @@ func joinsEmpty(n *sim.Node) bool {
 
 func (s *logStore) put(entry raft.Log) {
 	s.entries[entry.Index], s.last = &entry, max(s.last, entry.Index)
+	s.highest = max(s.highest, entry.Index)
 	if s.first == 0 || entry.Index < s.first {
 		s.first = entry.Index
 	}
@@ -57,6 +64,10 @@ func (s *logStore) FirstIndex() (uint64, error) { return s.first, s.faults.oneIn
 func (s *logStore) LastIndex() (uint64, error)  { return s.last, s.faults.oneIn(oddsForOthers) }
 
 func (s *logStore) GetLog(index uint64, entry *raft.Log) error {
+	if err := s.reads.begin(index); err != nil {
+		return err
+	}
+	defer s.reads.end()
 	stored := s.entries[index]
 	if stored == nil {
 		return raft.ErrLogNotFound
@@ -69,6 +80,8 @@ func (s *logStore) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.
 
 // StoreLogs saves entries, and returns once they are durable. Only then can the library read them.
 func (s *logStore) StoreLogs(entries []*raft.Log) error {
+	staged := s.staged
+	s.staged = nil
 	if err := s.faults.oneIn(oddsForLog); err != nil {
 		return err
 	}
@@ -84,7 +97,9 @@ func (s *logStore) StoreLogs(entries []*raft.Log) error {
 		unsaved, s.hidesFirst = entries[1:], false
 	}
 	if len(unsaved) > 0 {
-		s.node.Save(appending(unsaved))
+		save := appending(unsaved)
+		save.Keys = staged
+		s.node.Save(save)
 	}
 	for _, entry := range entries {
 		s.put(*entry)
@@ -110,6 +125,10 @@ func (s *logStore) DeleteRange(from, to uint64) error {
 	// The disk would drop the later entries, too, and so repair the log at the next start.
 	if change.FirstIndex != 0 && to < s.last {
 		breakPromise(s.node, "DeleteRange leaves a gap after the snapshot")
+	}
+	// The library may also remove the whole log, after an installed snapshot or a conflict.
+	if change.CompactIndex != 0 && to < s.last && s.highest-to < s.trailing {
+		breakPromise(s.node, "a compaction keeps fewer entries than TrailingLogs")
 	}
 	s.node.Save(change)
 	s.remove(from, to)
@@ -143,11 +162,14 @@ func (s *logStore) remove(from, to uint64) {
 	}
 }
 
+// isCommand returns true for a client's command. The operation `apply-nothing` makes empty ones.
+func isCommand(entry *raft.Log) bool { return entry.Type == raft.LogCommand && len(entry.Data) > 0 }
+
 // entryOf converts an entry for the disk. The tag holds its type, and above that its Extensions,
 // which have at most one byte.
 func entryOf(entry *raft.Log) ww.Entry {
 	kind := ww.Noop
-	if entry.Type == raft.LogCommand {
+	if isCommand(entry) {
 		kind = ww.Command
 	} else if entry.Type == raft.LogConfiguration {
 		kind = ww.Configuration

@@ -5,12 +5,16 @@ package main
 import (
 	"errors"
 	"io"
+	"math/rand"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
 )
+
+var errMachine = errors.New("the state machine has failed, and nothing has changed")
 
 // machine implements raft.FSM.
 type machine struct {
@@ -23,6 +27,8 @@ type machine struct {
 	isWaiting       bool // true during the delay of a scenario's slow state machine
 	restores        int  // how often Restore has replaced the state
 	hasOpenSnapshot bool // the library hasn't released the latest FSMSnapshot
+
+	atWork chan struct{} // unless it is nil, the next command closes it, and is slow
 }
 
 func newMachine(s *server) *machine {
@@ -43,6 +49,11 @@ func (m *machine) Apply(entry *raft.Log) any {
 
 func (m *machine) wait() {
 	m.isWaiting = true
+	if m.atWork != nil {
+		close(m.atWork)
+		m.atWork = nil
+		time.Sleep(m.server.ElectionTimeoutMin)
+	}
 	m.server.AwaitStateMachine()
 	m.isWaiting = false
 }
@@ -65,7 +76,9 @@ func (m *machine) apply(entry *raft.Log) {
 	m.applied = entry.Index
 	if entry.Type == raft.LogCommand {
 		m.server.requireAlways(wereProposed(entry.Extensions), "a command has wrong Extensions")
-		m.server.Apply(entry.Index, entry.Data)
+		if isCommand(entry) {
+			m.server.Apply(entry.Index, entry.Data)
+		}
 		m.lastCommand = entry.Index
 	}
 }
@@ -75,6 +88,8 @@ type batchingMachine struct{ *machine }
 var _ raft.BatchingFSM = batchingMachine{}
 
 func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
+	m.server.requireAlways(uint64(len(entries)) <= m.server.Batch,
+		"ApplyBatch gets more than MaxAppendEntries")
 	m.wait()
 	responses := make([]any, len(entries))
 	for i, entry := range entries {
@@ -106,6 +121,9 @@ func (m *machine) Restore(source io.ReadCloser) error {
 	if err != nil {
 		return err
 	}
+	if m.server.raft != nil && m.server.RestoreFails() {
+		return errMachine
+	}
 	var restored savedState
 	sim.DecodeFromLibrary(data, &restored)
 	m.hasGoneBack = restored.Index < max(m.applied, m.persisted, m.server.snapshots.saved)
@@ -132,6 +150,14 @@ func (m *machine) Snapshot() (raft.FSMSnapshot, error) {
 	if m.hasSkippedCommand() {
 		breakPromise(s.Node, "a snapshot lacks a command")
 		return nil, errors.New("a command is missing")
+	}
+	// The failure comes either now, or in Persist.
+	if s.SnapshotFails() {
+		if rand.Intn(2) == 0 {
+			return nil, errMachine
+		}
+		m.hasOpenSnapshot = true
+		return failingState{frozenState{machine: m}}, nil
 	}
 	states := map[uint64][]byte{first: s.State(first)}
 	for index := first + 1; index <= *commitIndexOf(s.raft); index++ {
@@ -210,3 +236,11 @@ func (f frozenState) checkMembers(taken *snapshot) {
 }
 
 func (f frozenState) Release() { f.machine.hasOpenSnapshot = false }
+
+// failingState is an FSMSnapshot that writes some bytes, and then fails.
+type failingState struct{ frozenState }
+
+func (failingState) Persist(sink raft.SnapshotSink) error {
+	_, err := sink.Write([]byte("half a state"))
+	return errors.Join(errMachine, err, sink.Cancel())
+}

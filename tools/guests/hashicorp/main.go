@@ -35,7 +35,7 @@ func main() {
 				ww.SupportsFiles | ww.SupportsShutdown | ww.Retransmits | ww.RetriesSoon |
 				ww.SupportsForcedCluster,
 			Obeys:       ww.ObeysBatch | ww.ObeysKeep,
-			Options:     append(append(options, newerOptions...), storeOption),
+			Options:     allOptions(),
 			Operations:  operationNames(),
 			FilesOption: storeOption.Name,
 			FirstEntry:  firstEntry,
@@ -59,6 +59,7 @@ type server struct {
 	roster    roster
 	promises  promises
 	traffic   traffic
+	listeners listeners
 
 	barrierTerm uint64 // the last term in which this server, as leader, completed a Barrier
 	isStopping  bool
@@ -79,7 +80,8 @@ func start(n *sim.Node) *server {
 	s.machine = newMachine(s)
 
 	config := newConfig(n)
-	if n.Options["barrier"] == "on" || n.Options["promises"] == "checked" {
+	hasSlowListeners := n.Options["listeners"] == "slow"
+	if n.Options["barrier"] == "on" || n.Options["promises"] == "checked" || hasSlowListeners {
 		leadership := make(chan bool, 1)
 		config.NotifyCh = leadership
 		go s.followLeadership(leadership)
@@ -103,11 +105,17 @@ func start(n *sim.Node) *server {
 	if config.NoSnapshotRestoreOnStart {
 		s.machine.applied = n.Snapshot.Index // Whitewater has restored it
 	}
+	checkRestored := s.restoreCommittedLogs(config, log)
 	s.raft = must(raft.NewRaft(config, fsm, log, stable, snapshots, s.transport))
+	checkRestored()
 	s.followRole()
 
 	if n.Options["store-errors"] == "on" {
 		faults.begin() // inject store errors only after NewRaft, which gives up at one
+	}
+	s.beginReadFaults()
+	if hasSlowListeners {
+		s.observeSlowly()
 	}
 	if config.ShutdownOnRemove {
 		s.leaveAfterShutdown()

@@ -30,7 +30,10 @@ var newerOptions = []ww.Option{
 	{Name: "reload", Values: "off on"},
 }
 
-var newerOperations = []operation{{"reload-snapshots", (*server).reloadSnapshotSettings}}
+var newerOperations = []operation{
+	{"reload-snapshots", (*server).reloadSnapshotSettings},
+	{"hurry-snapshots", (*server).hurrySnapshots},
+}
 
 var _ raft.MonotonicLogStore = (*logStore)(nil)
 
@@ -66,5 +69,26 @@ func (s *server) reloadSnapshotSettings(random uint64) {
 	config := s.raft.ReloadableConfig()
 	config.TrailingLogs = []uint64{0, 1, s.Keep, s.Keep + 16}[random%4]
 	config.SnapshotThreshold = []uint64{1, 16, 8192}[random/4%3]
+	s.log.trailing = min(s.log.trailing, config.TrailingLogs)
+	check(s.raft.ReloadConfig(config))
+}
+
+// hurrySnapshots gives SnapshotInterval and SnapshotThreshold their lowest values for a moment. The
+// library reads a new interval only after a snapshot, so this asks for one.
+func (s *server) hurrySnapshots(uint64) {
+	const shortestInterval, moment = 5 * time.Millisecond, 100 * time.Millisecond
+	usual := s.raft.ReloadableConfig()
+	if usual.SnapshotInterval == shortestInterval {
+		return
+	}
+	s.reloadSnapshotTimes(shortestInterval, 0)
+	go s.raft.Snapshot()
+	time.Sleep(moment)
+	s.reloadSnapshotTimes(usual.SnapshotInterval, usual.SnapshotThreshold)
+}
+
+func (s *server) reloadSnapshotTimes(interval time.Duration, threshold uint64) {
+	config := s.raft.ReloadableConfig()
+	config.SnapshotInterval, config.SnapshotThreshold = interval, threshold
 	check(s.raft.ReloadConfig(config))
 }

@@ -22,6 +22,7 @@ var operations = append([]operation{
 	{"step-down", func(s *server, _ uint64) { s.transferToAnybody() }},
 	{"pass-barrier", func(s *server, _ uint64) { s.barrier() }},
 	{"back-up", func(s *server, _ uint64) { s.backUp() }},
+	{"apply-nothing", func(s *server, _ uint64) { s.Propose(nil) }},
 	{"inspect", func(s *server, _ uint64) { s.inspect() }},
 }, newerOperations...)
 

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"slices"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -73,10 +74,22 @@ var options = []ww.Option{
 	// Whether the adapter's own stores (`store save`) sometimes return an error. Real stores get
 	// their errors from the simulated disk.
 	{Name: "store-errors", Values: "off on"},
+	// Whether a read from the adapter's own log store sometimes blocks.
+	{Name: "log-reads", Values: "prompt slow"},
+	// Whether such a read sometimes returns an error.
+	{Name: "read-errors", Values: "off on"},
+	// Whether the receivers of LeaderCh, NotifyCh, and a blocking Observer are slow.
+	{Name: "listeners", Values: "prompt slow"},
+	// Whether the application calls Shutdown at once, or when its state machine is next at work.
+	{Name: "shutdown", Values: "prompt busy"},
 }
 
 // The stores are the adapter's own, or real ones that write files, beside a FileSnapshotStore.
 var storeOption = ww.Option{Name: "store", Values: storeNames}
+
+func allOptions() []ww.Option {
+	return slices.Concat(options, newerOptions, committedLogsOptions(), []ww.Option{storeOption})
+}
 
 // newConfig returns the library's default configuration, changed by the scenario's settings and
 // options.

@@ -83,6 +83,7 @@ func (p *pipeline) AppendEntries(request *raft.AppendEntriesRequest,
 	if p.isBroken {
 		return nil, sim.ErrTimeout
 	}
+	p.transport.server.checkSize(request)
 	f := &future{start: time.Now(), request: request, reply: reply}
 	f.done.Add(1)
 	f.call = p.transport.begin(p.to, appendMessage(p.next, request))
@@ -100,6 +101,7 @@ func (p *pipeline) passAnswersOn() {
 		if !p.isBroken {
 			f.err = p.transport.await(f.call, f.reply)
 		}
+		p.transport.server.checkTerms(f.request, f.err == nil && f.reply.Success)
 		p.isBroken = f.err == sim.ErrTimeout || f.err == errReset
 		f.done.Done()
 		select {

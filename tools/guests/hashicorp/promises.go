@@ -75,12 +75,7 @@ func (s *server) checkPromises() {
 	p.areChecked, p.failedPolls = true, map[string]int{}
 	p.observedPeers = map[raft.ServerID]bool{}
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, s.observe))
-	go func() {
-		for p.byLeaderCh = range s.raft.LeaderCh() {
-			s.traffic.noteContact()
-			p.isElected = s.raft.State() == raft.Leader
-		}
-	}()
+	go s.followLeaderCh()
 	go func() {
 		for s.raft.State() != raft.Shutdown {
 			applied := s.machine.applied
@@ -153,11 +148,12 @@ func (s *server) checkNotifications() {
 }
 
 // requireSoon is like require, but fails only after mostIdlePolls failures in a row, because a
-// notification may still be on its way.
+// notification may still be on its way. A busy listener starts the count again: if n1 wins and
+// loses several terms, each poll can come while the listener still works on the previous value.
 func (s *server) requireSoon(isKept bool, reason string) {
 	polls := s.promises.failedPolls
 	polls[reason]++
-	if isKept {
+	if isKept || s.listeners.busy > 0 {
 		polls[reason] = 0
 	}
 	s.require(polls[reason] < mostIdlePolls, reason)

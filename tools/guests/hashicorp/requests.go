@@ -94,17 +94,6 @@ func (s *server) hasCommittedIn(term uint64) bool {
 	return len(snapshots) > 0 && snapshots[0].Index == index && snapshots[0].Term == term
 }
 
-// followLeadership records each notification of NotifyCh, and starts a new leader's barrier. It
-// must never block, because the library waits until its notification is received.
-func (s *server) followLeadership(leadership <-chan bool) {
-	for isLeader := range leadership {
-		s.promises.byNotifyCh = isLeader
-		if isLeader && s.Options["barrier"] == "on" {
-			go s.passBarrier(*termOf(s.raft))
-		}
-	}
-}
-
 // passBarrier repeats Barrier until it succeeds, or the server no longer leads this term. One try
 // isn't enough, because a leader refuses barriers during a transfer, and the transfer may fail.
 func (s *server) passBarrier(term uint64) {

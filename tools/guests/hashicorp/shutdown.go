@@ -10,6 +10,9 @@ import (
 
 // Shutdown waits for the library's goroutines, and then closes the store.
 func (s *server) Shutdown() {
+	if s.Options["shutdown"] == "busy" {
+		s.awaitWork()
+	}
 	s.isStopping = true
 	check(s.raft.Shutdown().Error())
 	if s.Options["exit"] == "late" {
@@ -17,6 +20,17 @@ func (s *server) Shutdown() {
 	}
 	if s.files != nil {
 		check(s.files.Close())
+	}
+}
+
+// awaitWork returns once the state machine is at work on a command, or after an election timeout.
+// The log store is slow from now on, so the library may be in the middle of a step, too.
+func (s *server) awaitWork() {
+	atWork := make(chan struct{})
+	s.machine.atWork, s.log.reads.isBusy = atWork, true
+	select {
+	case <-atWork:
+	case <-time.After(s.ElectionTimeoutMin):
 	}
 }
 

@@ -55,16 +55,22 @@ func (s *server) role() ww.Role {
 }
 
 // matchIndexes returns a leader's match index for each member, and nil for other roles. The library
-// only tracks voters, so a demoted voter keeps its last known index.
+// only tracks voters, and starts again at 0 after a promotion. So a demoted voter keeps its last
+// known index until the library has a higher one.
 func (s *server) matchIndexes(role ww.Role) []uint64 {
 	matches := s.roster.matches
 	if role != ww.Leader {
 		clear(matches)
+		clear(s.roster.demotedAt)
 		return nil
 	}
 	if ofVoters := matchIndexesOf(s.raft); ofVoters != nil { // nil just after the election
 		for i, member := range s.roster.servers {
-			matches[i] = max(matches[i], (*ofVoters)[member.ID])
+			match, isTracked := (*ofVoters)[member.ID]
+			if !isTracked {
+				s.roster.demotedAt[member.ID] = matches[i]
+			}
+			matches[i] = max(match, s.roster.demotedAt[member.ID])
 		}
 	}
 	return matches
@@ -76,6 +82,8 @@ type roster struct {
 	servers []raft.Server
 	members []ww.Member // the same servers, in Whitewater's form
 	matches []uint64    // the match index of each
+
+	demotedAt map[raft.ServerID]uint64 // the match index that a member had when it lost its vote
 }
 
 // follow updates the roster if the configuration has changed. It keeps a copy, because the library
@@ -84,13 +92,14 @@ func (r *roster) follow(servers []raft.Server) {
 	if slices.Equal(servers, r.servers) {
 		return
 	}
-	known := map[raft.ServerID]uint64{}
+	known, demotedAt := map[raft.ServerID]uint64{}, r.demotedAt
 	for i, member := range r.servers {
 		known[member.ID] = r.matches[i]
 	}
-	*r = roster{servers: slices.Clone(servers)}
+	*r = roster{servers: slices.Clone(servers), demotedAt: map[raft.ServerID]uint64{}}
 	for _, member := range servers {
 		r.members = append(r.members, memberOf(member))
 		r.matches = append(r.matches, known[member.ID])
+		r.demotedAt[member.ID] = demotedAt[member.ID]
 	}
 }

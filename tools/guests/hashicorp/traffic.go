@@ -64,3 +64,20 @@ func (s *server) checkAddress(id raft.ServerID, address raft.ServerAddress) {
 	}
 	s.require(counts[id] < mostInARow, "heartbeats go to a wrong address")
 }
+
+func (s *server) checkSize(request *raft.AppendEntriesRequest) {
+	s.requireAlways(uint64(len(request.Entries)) <= s.Batch,
+		"a request has more than MaxAppendEntries")
+}
+
+// checkTerms fails the run if a follower has accepted a request that names an entry of a later term
+// than its own. If n1 led term 2, and now follows the leader of term 4, its log and its commit
+// index aren't those of term 2. A follower that takes them in term 2 still obeys the leader of term
+// 3, who may replace them.
+func (s *server) checkTerms(request *raft.AppendEntriesRequest, isAccepted bool) {
+	_, latest := lastEntryOf(request)
+	if committed := s.log.entries[request.LeaderCommitIndex]; committed != nil {
+		latest = max(latest, committed.Term)
+	}
+	s.requireAlways(!isAccepted || latest <= request.Term, "a request is ahead of its term")
+}

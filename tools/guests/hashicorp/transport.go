@@ -65,7 +65,10 @@ func (t *transport) AppendEntries(to raft.ServerID, address raft.ServerAddress,
 	if t.server.promises.areChecked && isHeartbeat(request) {
 		t.server.checkAddress(to, address)
 	}
-	return t.call(to, address, appendMessage(place{}, request), reply)
+	t.server.checkSize(request)
+	err := t.call(to, address, appendMessage(place{}, request), reply)
+	t.server.checkTerms(request, err == nil && reply.Success)
+	return err
 }
 
 func (t *transport) RequestVote(to raft.ServerID, address raft.ServerAddress,
