@@ -37,10 +37,21 @@ void Applier::require_applied_entries() {
 // Finds the entry of an applied command, also in the logs that a snapshot has replaced. A server
 // may save a snapshot, and apply older entries before it restores that one.
 std::optional<Applier::Mismatch> Applier::find_entry(RecordedCall::Applying& applying) {
-    if (applied_ < context_.disk.log().base().index)
-        for (const Log& replaced : context_.disk.replaced_logs())
-            if (!find_entry_in(replaced, applying)) return std::nullopt;
-    return find_entry_in(context_.disk.log(), applying);
+    const Log& log = context_.disk.log();
+    const Index base = log.base().index;
+    if (applied_ >= base) return find_entry_in(log, applying);
+    for (const Log& replaced : context_.disk.replaced_logs())
+        if (!find_entry_in(replaced, applying)) return std::nullopt;
+    // The restore has failed, and the server has caught up from its log instead. If the snapshot
+    // ends with entries without a command, the adapter hasn't mentioned those.
+    const std::size_t begin = context_.call.applied.size();
+    const bool is_saved = std::max(Index{applying.index}, next(base)) <= log.last().index;
+    if (is_saved && applied_log().matches(log.base()) &&
+        skip_non_commands(applied_log(), base) == base)
+        apply_non_commands_up_to(applied_log(), base);
+    std::optional<Mismatch> mismatch = find_entry_in(log, applying);
+    if (!mismatch) applying.entries.begin = begin;
+    return mismatch;
 }
 
 // Finds the entry of an applied command in `log`, and counts it as applied, together with the
