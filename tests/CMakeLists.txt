@@ -262,6 +262,7 @@ foreach(part Builds Example Isolation)
   whitewater_script(builds/${part} project TIER ci
     COMMAND ${commands}/project/builds ${whitewater} ${part})
 endforeach()
+whitewater_script(base/calm project TIER ci COMMAND ${commands}/project/calm ${whitewater})
 whitewater_script(project/upgrades project TIER ci
   COMMAND ${commands}/project/upgrades ${whitewater})
 whitewater_script(project/two_bugs project TIER ci

@@ -52,6 +52,7 @@ enum class LivenessScope {
     flapping,
     stalled_disk,
     each_voter,  // like `all`; then each voter must lead and serve
+    calm,        // nothing is repaired, and all work must finish within a second
 };
 
 // "must violate PROPERTY or ALTERNATIVE within N seeds", for a Raft that is broken on purpose.

@@ -194,6 +194,7 @@ void add_needs_of_setup(const Scenario& scenario, std::vector<RowUse>& uses) {
     if (!setup.logs.empty()) add("log", Setting::log);
     if (setup.liveness == LivenessScope::each_voter) add("each-voter", Setting::liveness);
     if (setup.liveness == LivenessScope::idle) add("idle", Setting::liveness);
+    if (setup.liveness == LivenessScope::calm) add("calm", Setting::liveness);
 }
 
 constexpr bool has_step_row(const FaultRow& fault) {

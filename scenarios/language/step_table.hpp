@@ -111,6 +111,7 @@ inline constexpr auto step_rows = [] {
         {"log", own_raft, "let 'elect', 'isolate', and a client's 'put' make such a log"},
         {"each-voter", visible_log, "write 'liveness all' instead"},
         {"idle", visible_log, "write 'liveness all' instead"},
+        {"calm", visible_log, "write 'liveness all' instead"},
     });
     // clang-format on
 }();

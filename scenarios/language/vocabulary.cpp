@@ -35,7 +35,8 @@ VOCABULARY(LatencyShape, "a latency distribution",  //
 
 VOCABULARY(LivenessScope, "the nodes to repair", {"all", all}, {"core", core}, {"idle", idle},
            {"off", off}, {"cut-off", cut_off}, {"one-way", one_way}, {"partial", partial},
-           {"flapping", flapping}, {"stalled-disk", stalled_disk}, {"each-voter", each_voter})
+           {"flapping", flapping}, {"stalled-disk", stalled_disk}, {"each-voter", each_voter},
+           {"calm", calm})
 
 // The selectors that are a single word. Pick::node and Pick::name have no word of their own.
 VOCABULARY(Pick, "a selector",                            //

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/run/liveness/calm_check.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/storm.hpp"
@@ -144,6 +145,7 @@ void RunLoop::run_to_the_end() {
         !cluster_.first_property() && !has_failed() && has_intact_majority(cluster_);
     if (!is_intact || scenario_.setup.liveness == LivenessScope::off) return;
     if (was_ended_by_storm(result_)) return;
+    if (scenario_.setup.liveness == LivenessScope::calm) return check_calm();
     if (result_.findings.empty() || is_inconclusive(result_)) return check_liveness();
     const Finding& failure = result_.findings.front();
     const bool is_timeout = failure.verdict == Verdict::liveness || steps_.has_missed_answer();
@@ -277,6 +279,23 @@ void RunLoop::check_liveness() {
         return;
     if (!passes(*check_each_member(setup, cluster_))) return;
     if (const auto check = service_check(setup, cluster_, judge_.patience())) passes(*check);
+}
+
+void RunLoop::check_calm() {
+    if (!result_.findings.empty()) return;
+    const auto pause = [this] {
+        const Time end = cluster_.world().now() + CalmCheck::pause;
+        while (!is_finished()) {
+            if (cluster_.world().now() >= end) return true;
+            advance(end);
+        }
+        return false;
+    };
+    steps_.stop_everything();
+    CalmCheck check(scenario_, steps_, cluster_);
+    if (pause() && check.check_rest() && pause()) check.check_service();
+    for (const Finding& finding : check.findings) judge_.admit(finding, result_);
+    for (const Exemption& exemption : check.exemptions) result_.exemptions.push_back(exemption);
 }
 
 // A step has timed out. The phase ends once that step has got what it waited for, because no

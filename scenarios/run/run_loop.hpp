@@ -73,6 +73,7 @@ class RunLoop {
     // The liveness phase, and the checks that follow it
     bool begin_liveness_phase(const Setup& setup);
     void check_liveness();
+    void check_calm();
     void look_for_known_stall();
     std::optional<Finding> await_recovery(const std::function<bool()>& is_needless);
     bool await(ServiceCheck& check);

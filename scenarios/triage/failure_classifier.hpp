@@ -98,6 +98,10 @@ class FailureClassifier {
 
     // Takes the next run. The receiver gets it now or, if it has failures to compare, later.
     void add(const FinishedRun& run, Receiver& receiver);
+    // Adopts the verdict of another comparison on a failure, before add() gets its run.
+    void adopt(const FailedRun& failed, const Suspect& suspect) {
+        compared_.insert({key_of(failed), {failed, suspect}});
+    }
     // Spends the rest of the budget on the open failures, and passes all remaining runs on. Then it
     // looks for what the change has fixed.
     void finish(Receiver& receiver);

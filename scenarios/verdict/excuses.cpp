@@ -100,6 +100,14 @@ constexpr ExcuseRow excuse_table[] = {
 
     // -- What the adapter has declared, or leaves out ---------------------------------------------
 
+    {.ids = "not_checked.calm",
+     .ground = evidence,
+     .when = "with `liveness calm`, no voter leads a quorum, the leader has changed, or a request "
+             "may be waiting for a follower's commit index",
+     .then = "the work that this can delay doesn't have to finish",
+     .test_of_broken_raft = "Calm.ARequestAtALastingLeaderMustBeAnswered",
+     .test_of_correct_raft = "Calm.ExcusesWhatNoRaftHasToFinish"},
+
     {.ids = "not_checked.*",
      .ground = consent,
      .when = "a check needs an optional field, or data that the Raft's design hides, or the "

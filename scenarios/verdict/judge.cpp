@@ -19,9 +19,9 @@ namespace {
 // Returns false if a run goes on after the finding, or was over before it. A failed recovery
 // ends it, because the final comparisons need a cluster that has recovered.
 bool ends_the_run(const Finding& finding) {
-    constexpr std::array<std::string_view, 6> judged_at_the_end = {
-        "vacuity_check", "unobserved_violation", "determinism",
-        "budget",        "unused_feature",       "missing_field"};
+    constexpr std::array<std::string_view, 7> judged_at_the_end = {
+        "vacuity_check",  "unobserved_violation", "determinism", "budget",
+        "unused_feature", "missing_field",        "calm"};
     const std::string_view check = raft::check_in(finding.id);
     return !raft::check_named(check) && !finding.facts.has(raft::FindingFact::quality) &&
            std::count(judged_at_the_end.begin(), judged_at_the_end.end(), check) == 0;

@@ -40,6 +40,7 @@ constexpr CommonName common_name_rows[] = {
      "all faults were healed, but the cluster had no leader in time"},
     {"failed start", "recovery.refused_files start", "a server could not start"},
     {"stall", "recovery", "the cluster or a server made no progress, although it could have"},
+    {"needless delay", "calm", "without any fault, some work waited for a timer or a retry"},
     {"timeout", "await elect limit stop",
      "the scenario waited for something that didn't happen in time"},
     {"crash", "crash exit assertion failure exception invariant",

@@ -306,7 +306,8 @@ Time StepRunner::wakes_at() const {
 
 bool StepRunner::is_over() const {
     if (!is_idle()) return false;
-    if (scenario_.setup.liveness == LivenessScope::off) return true;
+    const LivenessScope liveness = scenario_.setup.liveness;
+    if (liveness == LivenessScope::off || liveness == LivenessScope::calm) return true;
     if (open_operations_ > 0 || administrator_.has_timed_requests()) return false;
     for (std::size_t i = 0; i < loads_.size(); ++i)
         if (load_records_[i].ends_by_itself && !loads_[i]->is_done()) return false;

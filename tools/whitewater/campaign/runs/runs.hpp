@@ -60,6 +60,7 @@ class Runs {
 
     const Plan& plan() const { return plan_; }
     const SimulationOptions& options() const { return options_; }
+    const scenarios::Swarm& swarm() const { return swarms_.front(); }  // of the first scenario
     // Returns the scenario with the run's seed.
     scenarios::Scenario scenario(const RunId& run) const;
 

@@ -20,6 +20,13 @@ class Summary {
     // `plan` must outlive the summary.
     explicit Summary(const Plan& plan) : plan_(plan) {}
 
+    // Makes room for the scenarios that were appended to the plan.
+    void extend_to_plan() {
+        if (finished_scenarios_ == tallies_.size())
+            finished_scenarios_ = plan_.scenarios.size() + 1;
+        tallies_.resize(plan_.scenarios.size() + 1);
+        times_.resize(tallies_.size());
+    }
     // Counts a run, and lists each of its failures.
     void add(const RunRecord& record);
     void add_failure(const scenarios::FailedRun& failed);

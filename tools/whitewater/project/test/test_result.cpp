@@ -212,6 +212,7 @@ int run_test(const TestPlan& plan, CampaignFolder& folder) {
                                        });
     explain_known_words(plan, digest.failures);
     digest.details += rate_lines(pipeline.classifier().listed_bugs());
+    if (!runs.calm_summary().empty()) digest.details += runs.calm_summary() + "\n";
     if (!runs.has_stopped_early()) {
         compare_advice(plan, runs.advice(), digest);
         if (plan.counts_statements) {

@@ -10,6 +10,7 @@
 #include "tools/whitewater/campaign/runs/pool_executor.hpp"
 #include "tools/whitewater/campaign/search.hpp"
 #include "tools/whitewater/project/keep/keep.hpp"
+#include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
 
@@ -103,7 +104,8 @@ OriginalRun TestRuns::original(const RunId& run) const {
 
 // Runs the kept failures, the scenario files, and the search. The kept failures come first, because
 // their reruns show which causes are known. With a base, the comparison of the remaining suspects
-// comes last. A test that ends early can't pass, so the summary gets a note of that.
+// follows, and then the calm runs, unless the test has a graver reason to fail. A test that ends
+// early can't pass, so the summary gets a note of that.
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
     ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
@@ -118,7 +120,9 @@ std::optional<int> TestRuns::run_all() {
         if (const auto code = search.run(search_.task(), count_advice)) return code;
     has_stopped_early_ = pipeline_.has_failed_fast();
     if (test_.options.base || !pipeline_.classifier().compared().empty()) finish_comparison();
-    if (goes_on() && pipeline_.summary().total().failed == 0) object_to_fixed_bugs();
+    const auto passes = [&] { return goes_on() && pipeline_.summary().total().failed == 0; };
+    if (passes() && test_.options.base && test_.searches && search.is_complete()) run_calm();
+    if (passes()) object_to_fixed_bugs();
     if (missing_release_) pipeline_.summary().add_problem(*missing_release_);
     pipeline_.line().clear();
     // These come last, or --fail-fast would stop at them. If a new failure has ended those runs,
@@ -288,6 +292,61 @@ void TestRuns::finish_comparison() {
     std::filesystem::remove(suspects_folder_, ignored);  // only if no suspect is left in it
 }
 
+// A short search gets few calm runs, so that it stays short.
+void TestRuns::run_calm() {
+    constexpr std::uint64_t most_runs = 500;
+    const std::uint64_t count = std::min(most_runs, pipeline_.summary().tally(0).runs / 2);
+    if (count == 0) return;
+    const CalmRuns calm = compare_calm_runs(
+        search_, count, [this](double done) { show_progress(done, "calm runs"); });
+    calm_summary_ = calm.summary;
+    for (const auto& [seed, example] : calm.examples)
+        if (!test_.options.is_interrupted()) count_calm(example);
+}
+
+// Saves the scenario as a file, and runs it once more, so that the later stages can treat it like
+// one of the project's.
+void TestRuns::count_calm(const CalmExample& example) {
+    const std::uint64_t seed = example.scenario.setup.seed;
+    const std::string file = fmt::format("{}/calm-{}.scenario", folder_.path(), seed);
+    const std::string text = print(example.scenario);
+    write_file(file, text);
+    const std::vector files{scenarios::parse(text, file).value()};
+    const RunId run{seed, plan_.scenarios.size()};
+    calm_scenarios_.push_back(files.front());
+    plan_.scenarios.push_back({file, text});
+    pipeline_.summary().extend_to_plan();
+    const auto take_result = [&](const RunId&, const ScenarioAnswer& answer) {
+        if (was_interrupted(answer.result)) return AfterRun::nothing;
+        RunRecord record = record_of(run, answer);
+        std::vector<FailedRun> confirmed;
+        for (FailedRun failed : record.failures)
+            for (scenarios::Suspect suspect : example.suspects) {
+                if (!ids_of(failed).contains(suspect.id)) continue;
+                failed.run = suspect.run = run;
+                failed.command = command_for(failed);
+                pipeline_.classifier().adopt(failed, suspect);
+                confirmed.push_back(failed);
+                break;
+            }
+        record.keep_only_failures(std::move(confirmed), "a failure that isn't new");
+        take(std::move(record), answer.result);
+        return AfterRun::nothing;
+    };
+    const ScenarioTask task{.options = run_options(test_.options),
+                            .wants_ingredients = true,
+                            .reach = SeparationScope::whole_run};
+    const CampaignRequest request{.work = {{0, seed, seed}},
+                                  .task = task_of(files, task),
+                                  .scenario_of = [&files](const RunId&) { return files.front(); },
+                                  .take = take_result,
+                                  .show_progress = [](const Activity&) {},
+                                  .run_of = [&run](RunId) { return run; },
+                                  .slow_run_after = std::chrono::minutes(1),
+                                  .reach = SeparationScope::whole_run};
+    run_campaign(request, test_.options, pipeline_.summary().times());
+}
+
 // A known bug that is fixed must lose its entry, or that would later excuse its return. This needs
 // evidence, because a rare bug that has only moved to other seeds seems to be gone, too.
 void TestRuns::object_to_fixed_bugs() {
@@ -347,6 +406,7 @@ void TestRuns::take(RunRecord record, const scenarios::RunResult& result) {
 
 Scenario TestRuns::scenario_of(const RunId& run) const {
     if (run.scenario < first_file_) return search_.scenario(run);
+    if (run.scenario >= first_calm_) return calm_scenarios_[run.scenario - first_calm_];
     if (run.scenario >= first_kept_) return kept_reruns_.at(run).first;
     Scenario scenario = test_.scenarios[run.scenario - first_file_];
     scenario.setup.seed = run.seed;
@@ -355,8 +415,13 @@ Scenario TestRuns::scenario_of(const RunId& run) const {
 
 SimulationOptions TestRuns::options_of(const RunId& run) const {
     if (run.scenario < first_file_) return test_.search_options;
-    if (run.scenario >= first_kept_) return options_of_example(test_, *kept_reruns_.at(run).second);
-    return static_cast<const SimulationOptions&>(test_.options);
+    SimulationOptions options = static_cast<const SimulationOptions&>(test_.options);
+    if (run.scenario < first_kept_) return options;
+    if (run.scenario < first_calm_) return options_of_example(test_, *kept_reruns_.at(run).second);
+    // A calm scenario has taken what it can use from --set. A lossy network must not come back.
+    options.settings.clear();
+    options.setup.clear();
+    return options;
 }
 
 void TestRuns::show_progress(double done, const std::string& part) {

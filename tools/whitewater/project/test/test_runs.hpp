@@ -1,10 +1,11 @@
-// The runs of `whitewater test`: the kept failures, the scenarios, and the search.
+// The runs of `whitewater test`: the kept failures, the scenarios, the search, and the calm runs.
 #pragma once
 
 #include <map>
 #include <optional>
 
 #include "tools/whitewater/campaign/pipeline.hpp"
+#include "tools/whitewater/project/test/calm_runs.hpp"
 #include "tools/whitewater/project/test/test_plan.hpp"
 
 namespace whitewater::tools {
@@ -23,6 +24,8 @@ class TestRuns final : RunSource {
     // Returns true if --fail-fast has ended the runs, or the comparison with the base.
     bool has_stopped_early() const { return has_stopped_early_; }
     const Baseline& advice() const { return advice_; }
+    // Returns a line on the calm runs, or "" if the test didn't get to them.
+    const std::string& calm_summary() const { return calm_summary_; }
 
     // Returns an object that repeats the test's runs with this version of the Raft.
     Trials trials_with(const std::shared_ptr<Guest>& version, std::function<void()> show_progress);
@@ -40,6 +43,8 @@ class TestRuns final : RunSource {
     void run_scenarios();
     std::shared_ptr<Guest> open_release();
     void finish_comparison();
+    void run_calm();
+    void count_calm(const CalmExample& example);
     void object_to_fixed_bugs();
     std::string evidence_from_base(const scenarios::KeptFailure& kept);
     void take(RunRecord record, const scenarios::RunResult& result);
@@ -50,10 +55,14 @@ class TestRuns final : RunSource {
     CampaignFolder& folder_;
     const Runs search_;
     // The settings and scenarios of the whole test: the random scenario, if there is a search, then
-    // the files, and then one for each failure that `whitewater keep` has saved.
-    const Plan plan_;
+    // the files, and then one for each failure that `whitewater keep` has saved. The
+    // calm runs that the summary shows are appended in the end.
+    Plan plan_;
     const std::size_t first_file_ = test_.searches ? 1 : 0;
     const std::size_t first_kept_ = first_file_ + test_.scenarios.size();
+    const std::size_t first_calm_ = first_kept_ + test_.kept.size();
+    std::vector<scenarios::Scenario> calm_scenarios_;
+    std::string calm_summary_;
     const std::string suspects_folder_ = folder_.path() + "/unattributed";
     Pipeline pipeline_;
     Baseline advice_;

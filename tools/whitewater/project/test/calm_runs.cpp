@@ -1,0 +1,188 @@
+// Runs calm scenarios with the change, and keeps only the failures that the base lacks.
+//
+// Unchanged libraries fail many calm runs by design, so these failures don't go through the
+// pipeline: they would fill the summary, and use up the budget for the failures of the search. They
+// get the same trials and the same score (triage/suspect.hpp), with a budget of their own. A delay
+// that stays unattributed is dropped, because it is only a delay. Any other finding is kept.
+#include "tools/whitewater/project/test/calm_runs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <list>
+#include <set>
+
+#include "raft/invariants/safety/findings.hpp"
+#include "scenarios/run/liveness/calm_check.hpp"
+#include "scenarios/run/setup/guest_raft.hpp"
+#include "scenarios/run/setup/options.hpp"
+#include "scenarios/swarm/calm_scenario.hpp"
+#include "scenarios/triage/comparison.hpp"
+#include "scenarios/verdict/findings/findings.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
+
+namespace whitewater::tools {
+
+using scenarios::RunResult;
+using scenarios::Suspect;
+using scenarios::Trial;
+
+namespace {
+
+// A calm run has a few hundred events, unless the Raft ignores the scenario's timers.
+constexpr std::uint64_t most_events_of_calm_run = 20'000;
+constexpr std::uint64_t events_of_calm_runs = 1'000'000;
+constexpr std::uint64_t events_to_compare_calm_runs = 1'000'000;
+
+bool is_calm_id(const std::string& id) {
+    return raft::check_in(id) == "calm";
+}
+
+// The base, with a finding for each check that it was excused from. Say that its leader changed, so
+// that its lost read didn't count. A change that keeps that leader hasn't brought the loss.
+class UnexcusedBase final : public scenarios::RaftVersion {
+  public:
+    explicit UnexcusedBase(RaftVersion& base) : base_(base) {}
+
+    std::vector<RunResult> run(const std::vector<Trial>& trials) override {
+        std::vector<RunResult> results = base_.run(trials);
+        for (RunResult& result : results)
+            for (const scenarios::Exemption& excuse : result.exemptions)
+                if (excuse.id == scenarios::calm_not_checked)
+                    result.findings.push_back(
+                        make_finding(scenarios::Verdict::liveness, excuse.what, excuse.reason));
+        return results;
+    }
+    std::string lack_in(const RunId& run) const override { return base_.lack_in(run); }
+
+  private:
+    RaftVersion& base_;
+};
+
+// Returns the swarm without what the base lacks, because a new feature may well wait for a timer.
+// Real storage is left out for its cost.
+scenarios::Swarm swarm_for_both(scenarios::Swarm swarm, const scenarios::GuestRaft& base) {
+    swarm.missing.merge(base.unsupported_features(swarm.base.setup));
+    const ww_raft& declared = base.adapter().functions();
+    for (const char* option : {declared.files_option, declared.rot_option})
+        if (option != nullptr) swarm.options.erase(option);
+    for (auto& option : swarm.options)
+        std::erase_if(option.second, [&](const std::string& value) {
+            return !scenarios::option_mistake(&base.adapter(), option.first, value).empty();
+        });
+    return swarm;
+}
+
+class CalmComparison {
+  public:
+    CalmComparison(const Runs& search, const std::function<void(double)>& show_progress)
+        : options_(search.options()),
+          swarm_(swarm_for_both(search.swarm(), options_.base->raft())),
+          show_progress_(show_progress) {}
+
+    // Returns false if the base waits for a timer even to serve one write, as KRaft does.
+    bool suits_raft() {
+        if (!allows_calm_scenarios(swarm_)) return false;
+        const auto results =
+            base_.run({{.run = plain_run, .most_events = most_events_of_calm_run}});
+        if (results.empty() || scenarios::has_reached_a_limit(results.front())) return false;
+        return std::none_of(results.front().findings.begin(), results.front().findings.end(),
+                            [](const auto& finding) { return is_calm_id(finding.id); });
+    }
+
+    CalmRuns run(std::uint64_t first_seed, std::uint64_t count) {
+        constexpr std::uint64_t batch = 50;
+        std::uint64_t runs = 0;
+        while (runs < count && events_ < events_of_calm_runs && !options_.is_interrupted()) {
+            done_ = fraction_of(runs, count);
+            std::vector<Trial> trials;
+            for (; trials.size() < batch && runs < count; ++runs)
+                trials.push_back(
+                    {.run = {first_seed + runs, 0}, .most_events = most_events_of_calm_run});
+            const std::vector<RunResult> results = change_.run(trials);
+            for (std::size_t i = 0; i < results.size(); ++i) add(trials[i].run, results[i]);
+        }
+        compare();
+        found_.summary = fmt::format("calm runs: {}; the base repeated {} of their findings", runs,
+                                     suspects_.size());
+        return found_;
+    }
+
+  private:
+    static constexpr RunId plain_run{1, 1};
+
+    scenarios::Scenario scenario_of(const RunId& run) const {
+        return run == plain_run ? plain_calm_scenario(swarm_) : calm_scenario(run.seed, swarm_);
+    }
+
+    Trials trials_with(const std::shared_ptr<Guest>& version) {
+        return {version,
+                [this](const RunId& run) {
+                    return OriginalRun{scenario_of(run), options_};
+                },
+                options_, [this] { show_progress_(done_); }};
+    }
+
+    CalmExample& example_for(const RunId& run) {
+        return found_.examples.try_emplace(run.seed, CalmExample{scenario_of(run)}).first->second;
+    }
+
+    void add(const RunId& run, const RunResult& result) {
+        events_ += result.figures.records;
+        for (const std::string& word : result.known)
+            if (is_calm_id(word) && shown_ids_.insert(word).second) example_for(run);
+        for (const scenarios::Finding& finding : result.findings)
+            if (!gravity_of(finding).empty())
+                suspects_.push_back({.run = run,
+                                     .id = finding.id,
+                                     .event = finding.event,
+                                     .time = finding.at,
+                                     .events = result.figures.records});
+    }
+
+    // Chooses one example for each ID: the shortest run in which it is new.
+    void compare() {
+        std::vector<Suspect*> suspects;
+        suspects.reserve(suspects_.size());
+        for (Suspect& suspect : suspects_) suspects.push_back(&suspect);
+        scenarios::VersionComparison comparison(change_, base_, events_to_compare_calm_runs);
+        comparison.add(suspects);
+        comparison.decide_rest();
+        using enum scenarios::Attribution;
+        const auto rank = [](const Suspect* suspect) {
+            return std::pair(suspect->attribution != is_new, suspect->events);
+        };
+        std::stable_sort(suspects.begin(), suspects.end(),
+                         [&](const Suspect* a, const Suspect* b) { return rank(a) < rank(b); });
+        for (const Suspect* suspect : suspects) {
+            const bool counts = suspect->attribution == is_new ||
+                                (suspect->attribution == unattributed && !is_calm_id(suspect->id));
+            if (counts && shown_ids_.insert(suspect->id).second)
+                example_for(suspect->run).suspects.push_back(*suspect);
+        }
+    }
+
+    const SimulationOptions& options_;
+    const scenarios::Swarm swarm_;
+    const std::function<void(double)>& show_progress_;
+    Trials change_ = trials_with(options_.guest);
+    Trials excused_base_ = trials_with(options_.base);
+    UnexcusedBase base_{excused_base_};
+    std::list<Suspect> suspects_;
+    std::set<std::string> shown_ids_;  // that have an example
+    CalmRuns found_;
+    std::uint64_t events_ = 0;
+    double done_ = 0;
+};
+
+}  // namespace
+
+CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
+                           const std::function<void(double)>& show_progress) {
+    CalmComparison comparison(search, show_progress);
+    if (!comparison.suits_raft())
+        return {.summary = "calm runs: none, because slow timers don't suit this Raft"};
+    return comparison.run(search.plan().seeds->first, count);
+}
+
+}  // namespace whitewater::tools
