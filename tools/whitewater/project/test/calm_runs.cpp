@@ -38,6 +38,12 @@ bool is_calm_id(const std::string& id) {
     return raft::check_in(id) == "calm";
 }
 
+bool waits_for_timer(const RunResult& pilot) {
+    return scenarios::has_reached_a_limit(pilot) ||
+           std::any_of(pilot.findings.begin(), pilot.findings.end(),
+                       [](const auto& finding) { return is_calm_id(finding.id); });
+}
+
 // The base, with a finding for each check that it was excused from. Say that its leader changed, so
 // that its lost read didn't count. A change that keeps that leader hasn't brought the loss.
 class UnexcusedBase final : public scenarios::RaftVersion {
@@ -81,13 +87,28 @@ class CalmComparison {
           show_progress_(show_progress) {}
 
     // Returns false if the base waits for a timer even to serve one write, as KRaft does.
-    bool suits_raft() {
+    // Otherwise, drops each option's value with which it does so. Say that an option delays each
+    // save by a quarter of a heartbeat. It would hide other delays, and blame a fix that waits for
+    // one more save.
+    bool fit_to_base() {
         if (!allows_calm_scenarios(swarm_)) return false;
-        const auto results =
-            base_.run({{.run = plain_run, .most_events = most_events_of_calm_run}});
-        if (results.empty() || scenarios::has_reached_a_limit(results.front())) return false;
-        return std::none_of(results.front().findings.begin(), results.front().findings.end(),
-                            [](const auto& finding) { return is_calm_id(finding.id); });
+        for (const auto& [name, values] : swarm_.options)
+            for (std::size_t i = 1; i < values.size(); ++i)
+                if (!swarm_.base.setup.options.contains(name))
+                    pilots_.push_back({{name, values[i]}});
+        std::vector<Trial> trials;
+        trials.reserve(pilots_.size());
+        for (std::uint64_t i = 0; i < pilots_.size(); ++i)
+            trials.push_back({.run = {i, of_pilots}, .most_events = most_events_of_calm_run});
+        const std::vector<RunResult> plain = base_.run({trials.front()});
+        if (plain.empty() || waits_for_timer(plain.front())) return false;
+        trials.erase(trials.begin());
+        const std::vector<RunResult> results = base_.run(trials);
+        for (std::size_t i = 0; i < results.size(); ++i)
+            for (const auto& [name, value] : pilots_[i + 1])
+                if (waits_for_timer(results[i])) std::erase(swarm_.options[name], value);
+        excused_base_.end_workers();  // they have the former swarm
+        return true;
     }
 
     CalmRuns run(std::uint64_t first_seed, std::uint64_t count) {
@@ -109,10 +130,14 @@ class CalmComparison {
     }
 
   private:
-    static constexpr RunId plain_run{1, 1};
+    // The scenario in the RunId of a pilot run, whose seed is an index into `pilots_`.
+    static constexpr std::size_t of_pilots = 1;
 
     scenarios::Scenario scenario_of(const RunId& run) const {
-        return run == plain_run ? plain_calm_scenario(swarm_) : calm_scenario(run.seed, swarm_);
+        if (run.scenario != of_pilots) return calm_scenario(run.seed, swarm_);
+        scenarios::Scenario pilot = plain_calm_scenario(swarm_);
+        pilot.setup.options.insert(pilots_[run.seed].begin(), pilots_[run.seed].end());
+        return pilot;
     }
 
     Trials trials_with(const std::shared_ptr<Guest>& version) {
@@ -163,7 +188,9 @@ class CalmComparison {
     }
 
     const SimulationOptions& options_;
-    const scenarios::Swarm swarm_;
+    scenarios::Swarm swarm_;
+    // The option that each pilot run sets. The first one sets none.
+    std::vector<scenarios::OptionValues> pilots_ = std::vector<scenarios::OptionValues>(1);
     const std::function<void(double)>& show_progress_;
     Trials change_ = trials_with(options_.guest);
     Trials excused_base_ = trials_with(options_.base);
@@ -180,7 +207,7 @@ class CalmComparison {
 CalmRuns compare_calm_runs(const Runs& search, std::uint64_t count,
                            const std::function<void(double)>& show_progress) {
     CalmComparison comparison(search, show_progress);
-    if (!comparison.suits_raft())
+    if (!comparison.fit_to_base())
         return {.summary = "calm runs: none, because slow timers don't suit this Raft"};
     return comparison.run(search.plan().seeds->first, count);
 }
