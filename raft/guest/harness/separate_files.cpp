@@ -89,21 +89,17 @@ void SeparateFiles::write(const RecordedCall::Saving& saving) {
     if (!saving.early) return;
     context().disk.write(saving.early->write, context().call.bytes, *context().effects);
     context().disk.files().write(std::exchange(overtaken_, {}), *context().effects);
-    races_.push_back({saving.early->write.token, saving.write.token});
-}
-
-// Notes for how long the disk holds what one ordered log couldn't. After a crash, that is forever.
-SaveStore::Wakeup SeparateFiles::synced(const Synced& sync) {
-    const Wakeup wakeup = SimulatedStore::synced(sync);
-    RunMemory* memory = races_.empty() ? nullptr : RunMemory::find(context().machine);
-    for (; !races_.empty() && races_.front().late <= durable(); races_.pop_front())
-        if (const auto window = races_.front().window)
-            memory->overtakings[*window].until = activity().now;
-    if (memory == nullptr || races_.empty()) return wakeup;
-    if (Race& race = races_.front(); race.early <= durable() && !race.window) {
-        race.window = memory->overtakings.size();
+    if (RunMemory* memory = RunMemory::find(context().machine)) {
+        windows_.push_back({saving.write.token, memory->overtakings.size()});
         memory->overtakings.push_back({context().settings.self, activity().now});
     }
+}
+
+SaveStore::Wakeup SeparateFiles::synced(const Synced& sync) {
+    const Wakeup wakeup = SimulatedStore::synced(sync);
+    for (; !windows_.empty() && windows_.front().token <= durable(); windows_.pop_front())
+        RunMemory::find(context().machine)->overtakings[windows_.front().position].until =
+            activity().now;
     return wakeup;
 }
 

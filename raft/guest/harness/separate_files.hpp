@@ -1,7 +1,7 @@
 // The store of a server that keeps the parts of its saves in separate files.
 #pragma once
 
-#include <optional>
+#include <deque>
 #include <vector>
 
 #include "raft/guest/bookkeeping/store.hpp"
@@ -36,11 +36,10 @@ class SeparateFiles final : public SimulatedStore {
         HardState hard_state_before;
         EntryId last_before;
     };
-    // The tokens of an early copy, and of the record that it has overtaken.
-    struct Race {
-        Token early;
-        Token late;
-        std::optional<std::size_t> window{};  // in RunMemory::overtakings, once the copy has won
+    // Until the write with this token is durable, a crash can leave what one ordered log couldn't.
+    struct Window {
+        Token token;
+        std::size_t position = 0;  // in RunMemory::overtakings
     };
 
     void record(const ww_save& whole) override;
@@ -50,7 +49,7 @@ class SeparateFiles final : public SimulatedStore {
 
     std::vector<PlacedSave> candidates_;  // the call's latest saves that can be overtaken
     DiskFiles::Batch overtaken_;
-    std::deque<Race> races_;
+    std::deque<Window> windows_;
 };
 
 }  // namespace whitewater::raft::guest

@@ -195,7 +195,7 @@ void name_damage(const kv::Cluster& cluster, Finding& finding) {
 }
 
 // Names the flag that rules out a save that has overtaken another, if the failure can depend on
-// one: a crash has lost the other save, or the failure's server is still writing it.
+// one: the server crashed before both were durable, or the failure's server is still writing them.
 void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
     const auto* memory = std::any_cast<raft::guest::RunMemory>(&cluster.memo());
     if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
@@ -203,8 +203,8 @@ void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
         if (finding.at < from || until < finding.at) continue;
         if (until != Time::never() && std::ranges::count(finding.servers, server) == 0) continue;
         finding.hint = fmt::format(
-            "at {}, a save of {} was on disk before an earlier one of other parts, as separate "
-            "files allow; if the library has one write-ahead log, declare WW_NEEDS_ONE_LOG",
+            "at {}, a save of {} overtook an earlier one that went to another file; "
+            "if the library has one write-ahead log, declare WW_NEEDS_ONE_LOG",
             to_text(from), name_of(server));
     }
 }
