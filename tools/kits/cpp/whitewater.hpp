@@ -77,8 +77,8 @@ class Server {
     virtual void on_message(ServerId /*from*/, const std::string& /*data*/) {}
     // The clock has reached Status::next_tick.
     virtual void on_tick() {}
-    // This result of Host::begin_save() is on disk, and so are the earlier saves of its parts. With
-    // WW_NEEDS_ONE_LOG, all earlier saves are. See ww_save in whitewater.h.
+    // This result of Host::begin_save() is on disk. Each gets its own call. Only saves that share a
+    // part end in order, unless you declare WW_NEEDS_ONE_LOG. See ww_save in whitewater.h.
     virtual void on_saved(SaveId /*save*/) {}
 
     // Each of the others needs a flag in Raft::supports.
@@ -218,8 +218,11 @@ class Instance : public Started {
             case WW_MESSAGE:
                 return server.on_message(event.peer, text_of(event.data));
             case WW_SAVED:
-                return server.on_saved(event.id);
+                for (const SaveId save : host_.end_saves(event.peer == 0 ? 0 : event.id, event.id))
+                    server.on_saved(save);
+                return;
             case WW_SAVE_FAILED:
+                host_.end_saves(0, event.id);
                 return server.on_save_failed(event.id, event.peer == 1
                                                            ? std::errc::no_space_on_device
                                                            : std::errc::io_error);

@@ -15,6 +15,7 @@
 //     }
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,7 +39,7 @@ class Host {
 
     // Returns at once. Server::on_saved() follows, with the result of this call.
     SaveId begin_save(const Save& save) {
-        write(save, ++last_save_);
+        write(save, *open_saves_.insert(++last_save_).first);
         return last_save_;
     }
 
@@ -120,9 +121,17 @@ class Host {
         harness_->save(harness_, internal::SaveView(save, id).get());
     }
 
+    // Returns the open saves with these IDs, which are no longer open then.
+    std::vector<SaveId> end_saves(SaveId first, SaveId last) {
+        std::vector<SaveId> ended(open_saves_.lower_bound(first), open_saves_.upper_bound(last));
+        for (const SaveId save : ended) open_saves_.erase(save);
+        return ended;
+    }
+
     ww_harness* harness_;
     Time now_;
     SaveId last_save_ = 0;
+    std::set<SaveId> open_saves_;
     StoreChecks store_;
 };
 
