@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "raft/invariants/safety/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "scenarios/verdict/judge.hpp"
@@ -170,8 +171,10 @@ class Replay {
 
     // A server erases its vote, and later crashes. The folder of the vote has the crash as known,
     // or that would set the verdict. Once the vote is fixed, the crash must count again. Returns
-    // true if that changes the options.
+    // true if that changes the options. A delay stays known, because it counts only against a base.
     bool forget_undeclared() {
+        std::erase_if(options_.undeclared,
+                      [](const std::string& id) { return raft::check_in(id) == "calm"; });
         for (const std::string& id : options_.undeclared) options_.known.erase(id);
         return !std::exchange(options_.undeclared, {}).empty();
     }
