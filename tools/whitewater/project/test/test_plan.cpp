@@ -199,10 +199,9 @@ class TestPlanner {
         plan_.release = "@" + folder.filename().string();
         const auto manifest = checked(manifest_of(plan_.release), project_.known_bugs.front());
         if (!manifest) return;
-        const std::string version =
-            folder == own ? release_behind(*plan_.options.guest, *manifest) : manifest->version;
-        plan_.base = {
-            .guest = nullptr, .name = version, .title = manifest->library + " " + version};
+        plan_.library = manifest->library;
+        plan_.release_versions = folder == own ? releases_behind(*plan_.options.guest, *manifest)
+                                               : std::vector{manifest->version};
     }
 
     std::vector<scenarios::KeptExample> kept_upgrades() const {

@@ -39,7 +39,9 @@ struct TestPlan {
     // Without a base: the bundled adapter, such as "@etcd", whose bugs the project lists. Its
     // release then stands in for a base.
     std::string release;
-    // These describe `options.base`, the version to compare with, or else that release.
+    std::string library;                        // its package
+    std::vector<std::string> release_versions;  // the first one that exists is that release
+    // These describe `options.base`, the version to compare with.
     Base base;
     bool fails_unattributed = false;
     bool counts_statements = false;  // to name the changed functions that no run has reached

@@ -266,18 +266,23 @@ void TestRuns::run_scenarios() {
 std::shared_ptr<Guest> TestRuns::open_release() {
     if (test_.release.empty()) return nullptr;
     pipeline_.line().clear();
-    Result<std::shared_ptr<Guest>> release =
-        Guest::build(test_.release, {test_.base.name}, test_.options.terms);
-    if (release) release = release.value()->upgraded_like(*test_.options.guest);
-    if (release) return release.value();
-    if (test_.options.is_interrupted()) return nullptr;
+    std::string reason;
+    // A fork may have tagged a version that upstream never released.
+    for (const std::string& version : test_.release_versions) {
+        title_of_base_ = test_.library + " " + version;
+        auto release = Guest::build(test_.release, {version}, test_.options.terms);
+        if (release) release = release.value()->upgraded_like(*test_.options.guest);
+        if (release) return release.value();
+        if (test_.options.is_interrupted()) return nullptr;
+        reason = release.errors().front().message;
+    }
     missing_release_ = scenarios::make_finding(
         scenarios::Verdict::usage, "campaign.no_release",
         fmt::format(
             "known-bugs excuses only what {} reproduces, and that release doesn't work: {}; "
             "set `base` in the profile, or accept each failure with 'whitewater keep FOLDER "
             "--known REASON'",
-            test_.base.title, release.errors().front().message));
+            title_of_base_, reason));
     print_err("{}\n", missing_release_->sentence);
     return nullptr;
 }
@@ -285,7 +290,7 @@ std::shared_ptr<Guest> TestRuns::open_release() {
 void TestRuns::finish_comparison() {
     pipeline_.line().clear();
     if (!has_stopped_early_)
-        print_err("comparing with {} {}\n", test_.name_of_base(), test_.base.title);
+        print_err("comparing with {} {}\n", test_.name_of_base(), title_of_base_);
     // End the search's workers, to free their memory for those of the comparison.
     if (test_.options.persistent_workers) test_.options.persistent_workers->set_task({});
     pipeline_.finish_comparison();

@@ -52,6 +52,7 @@ class TestRuns final : RunSource {
     SimulationOptions options_of(const RunId& run) const;
 
     const TestPlan& test_;
+    std::string title_of_base_ = test_.base.title;  // or of the release, once that is open
     CampaignFolder& folder_;
     const Runs search_;
     // The settings and scenarios of the whole test: the random scenario, if there is a search, then
