@@ -67,7 +67,12 @@ void SeparateFiles::overtake(std::span<const PlacedSave> earlier, const PlacedSa
     RecordedCall::Saving& saving = action_of(later);
     Observation persisting = call.changes[saving.changes.end];
     persisting.token = action_of(earlier.front()).write.token;
-    if ((later.parts & log_part) == 0) persisting.entry = earlier.front().last_before;
+    if ((later.parts & log_part) == 0) {
+        persisting.entry = earlier.front().last_before;
+        // A snapshot makes its entries durable, even if the log has yet to get them.
+        if (copy.snapshot.index > persisting.entry.index.value)
+            persisting.entry = {{copy.snapshot.term}, {copy.snapshot.index}};
+    }
     if ((later.parts & term_part) == 0) {
         persisting.term = earlier.front().hard_state_before.term;
         persisting.peer = earlier.front().hard_state_before.vote;
