@@ -185,7 +185,9 @@ void World::State::undo(const MachineFault& fault, Host& host, std::uint64_t ord
 }
 
 Seq World::State::fail(Host& host, StateMachineCall call) {
-    const auto found = std::ranges::find(host.pending_failures, call, &PendingFailure::call);
+    const auto found =
+        std::find_if(host.pending_failures.begin(), host.pending_failures.end(),
+                     [call](const PendingFailure& failure) { return failure.call == call; });
     if (found == host.pending_failures.end() || !host.is_up) return 0;
     const Seq injected = active_faults.at(found->ordinal).on;
     ++fired[found->ordinal - 1];

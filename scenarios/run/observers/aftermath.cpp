@@ -201,7 +201,9 @@ void name_overtaking(const kv::Cluster& cluster, Finding& finding) {
     if (memory == nullptr || !finding.hint.empty() || gravity_of(finding).empty()) return;
     for (const auto& [server, from, until] : memory->overtakings) {
         if (finding.at < from || until < finding.at) continue;
-        if (until != Time::never() && std::ranges::count(finding.servers, server) == 0) continue;
+        const bool is_named =
+            std::count(finding.servers.begin(), finding.servers.end(), server) > 0;
+        if (until != Time::never() && !is_named) continue;
         finding.hint = fmt::format(
             "at {}, a save of {} overtook an earlier one that went to another file; "
             "if the library has one write-ahead log, declare WW_NEEDS_ONE_LOG",
