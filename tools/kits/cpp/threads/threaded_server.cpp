@@ -170,8 +170,11 @@ void ThreadedServer::save(ww_save save) {
     pending_saves_.push_back(pending);
     save.id = pending.number;
     outer_.save(&outer_, &save);
+    const auto is_it = [&pending](const PendingSave& open) {
+        return open.number == pending.number;
+    };
     while (pending.own_number == 0 &&
-           std::ranges::count(pending_saves_, pending.number, &PendingSave::number) > 0)
+           std::any_of(pending_saves_.begin(), pending_saves_.end(), is_it))
         scheduler().block(&pending_saves_);
 }
 
@@ -208,7 +211,8 @@ void ThreadedServer::on_saved(const ww_event& saved) {
     };
     for (const PendingSave& pending : pending_saves_)
         if (is_durable(pending)) event.id = std::max(event.id, pending.own_number);
-    std::erase_if(pending_saves_, is_durable);
+    pending_saves_.erase(std::remove_if(pending_saves_.begin(), pending_saves_.end(), is_durable),
+                         pending_saves_.end());
     if (saved.peer != 0) overtaking_save_ = std::max(overtaking_save_, event.id);
     scheduler().wake(&pending_saves_);
     if (event.id != 0) deliver(event);
