@@ -56,7 +56,7 @@ inline constexpr auto step_rows = [] {
         {"apply_slow"}, {"apply_mends"},
         {"snapshot_fails_once", snapshots, crash_instead},
         {"restore_fails_once", snapshots, crash_instead},
-        {"failing state machine", sessions, crash_instead},
+        {"failing state machine", visible_log, crash_instead},
 
         // Faults of disks
         {"disk_slow"}, {"disk_full"}, {"disk_mends"},
