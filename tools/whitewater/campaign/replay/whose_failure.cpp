@@ -60,7 +60,9 @@ Suspect compare_failure(const SavedVerdict& saved, const Scenario& original,
 // Opens the Raft that had the failure, if it may run.
 Result<std::shared_ptr<Guest>> open_failed_raft(const FailureFile& failure, Guest::Terms terms) {
     const Result<Project> project = project_here();
-    if (!project || failure.saved.source.is_empty() || !names_raft_of(project.value(), failure))
+    const scenarios::RaftSource& source = failure.saved.source;
+    if (!project || source.is_empty() || is_bundled_release(source) ||
+        !names_raft_of(project.value(), failure))
         return open_saved_raft(failure, {}, terms);
     if (const std::optional<Diagnostic> error = build_project(project.value())) return *error;
     return open_raft_of(project.value(), terms);
