@@ -13,6 +13,7 @@ with mock.patch("pipe.serve"):
 
 CONFIGURATION, DONE, NO_MATCH = 2, 1, 2
 MEMBERSHIP, FILES, HIDDEN_LOG, FORMS_CLUSTER, RETRANSMITS = 8, 1 << 22, 1 << 25, 1 << 27, 1 << 28
+ONE_LOG = 1 << 10  # for `needs`
 DISKS = {}  # by server; the harness keeps none for a whole server
 
 
@@ -150,6 +151,7 @@ class HurriesInDisguise(Hurries):
 class Overtakes(Repeats):
     """Correct. Its acknowledgement waits for a save, and its transport repeats that at once."""
 
+    needs = Repeats.needs | ONE_LOG  # so the blocking save makes the first one durable, too
     saves = 0
 
     def accept(self, m):

@@ -111,7 +111,7 @@ const faults = {
   delay: /later/, duplicate: /twice/, damage: /damaged/, hold: /held back/, release: /released/, wipe: /empty disk/,
   disk_slow: /longer to sync/, disk_full: /is full/, disk_mends: /works again/, clock_step: /jump/, clock_drift: /% too/,
   clock_freezes: /stop/, clock_mends: /right speed/, sync_fails: /fails to sync/, write_fails: /fails to write/, rots: /flipped bit/,
-  snapshot_fails_once: /fail to take/, restore_fails_once: /fail to load/,
+  snapshot_fails: /fail to take/, restore_fails: /fail to load/,
   apply_slow: /late/, apply_mends: /at once again/, backup: /backed up/, restore: /its backup/,
 };
 function tellsFault({ event }, words) {
