@@ -4,6 +4,7 @@
 
 mod configuration;
 mod encoding;
+mod facts;
 mod leader_id;
 mod log_store;
 mod machine;
@@ -34,13 +35,12 @@ use whitewater::sync::watch;
 use whitewater::{Async, AsyncServer, Event, Obeys, Start, Status, Supports, task};
 
 use encoding::{decode, encode};
+use facts::require;
 use log_store::LogStore;
-use machine::{Machine, Raft};
 use network::Network;
 use options::Options;
-use promises::require;
 use server::Server;
-use status::Observer;
+use status::{Machine, Observer, Raft};
 
 whitewater::export!(Async<Adapter>);
 

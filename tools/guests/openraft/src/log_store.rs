@@ -11,7 +11,7 @@ use whitewater::disk::{self, EntryKind, Save};
 use whitewater::task;
 
 use crate::encoding::{decode, encode};
-use crate::promises::require;
+use crate::facts::require;
 use crate::saved::value_of;
 use crate::status::Observer;
 use crate::types::{

@@ -3,7 +3,6 @@
 //! Only the disk's snapshot survives a crash. So a persistent state machine saves one after each
 //! batch, and keeps the library's snapshots in memory.
 
-use std::cell::RefCell;
 use std::io;
 use std::rc::Rc;
 
@@ -15,22 +14,12 @@ use whitewater::task;
 
 use crate::configuration::listed;
 use crate::encoding::encode;
-use crate::promises::{Activity, require};
+use crate::facts::{Activity, require};
 use crate::saved::saved_snapshot;
-use crate::status::Observer;
+use crate::status::{Machine, Observer};
 use crate::types::{
     LogId, Payload, Snapshot, SnapshotMeta, StoredMembership, Types, index_of, term_of,
 };
-
-pub type Raft = openraft::Raft<Types, Machine>;
-
-#[derive(Clone)]
-pub struct Machine {
-    applied: SnapshotMeta,
-    /// The latest snapshot that is complete.
-    current: Rc<RefCell<Option<Snapshot>>>,
-    observer: Rc<Observer>,
-}
 
 impl Machine {
     /// Returns the state machine after a restart. If that is transient, it is empty, and the

@@ -4,7 +4,7 @@ use openraft::{ChangeMembers, Precondition};
 use whitewater::{Change, disk};
 
 use crate::configuration::{addresses, listed};
-use crate::promises::require;
+use crate::facts::require;
 use crate::server::Server;
 use crate::types::{Address, Membership, Payload, StoredMembership, Types, index_of};
 

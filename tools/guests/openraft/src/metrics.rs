@@ -4,37 +4,13 @@ use std::rc::Rc;
 
 use openraft::async_runtime::WatchReceiver;
 use openraft::{ServerState, SnapshotPolicy};
-use whitewater::{disk, task};
+use whitewater::task;
 
-use crate::promises::require;
+use crate::facts::require;
 use crate::status::Observer;
 use crate::types::{Metrics, index_of};
 
 impl Observer {
-    /// Checks what must hold for each report. `docs::data::log_pointers` has the order.
-    pub fn check(&self, metrics: &Metrics) {
-        let &Metrics { purged, snapshot, last_applied, local_committed, .. } = metrics;
-        let (facts, pointers) = (&self.facts, [purged, snapshot, last_applied, local_committed]);
-        require(pointers.is_sorted(), "the log pointers are out of order");
-        let mut pairs = facts.pointers.replace(pointers).into_iter().zip(pointers);
-        require(pairs.all(|(old, new)| old <= new), "a log pointer moves back");
-        let is_done = last_applied <= facts.applied.get()
-            && snapshot <= facts.snapshot.get()
-            && index_of(purged) < disk::first_index()
-            && metrics.vote.leader_id.round <= self.vote.get().leader_id.round;
-        require(is_done, "the metrics are ahead of the store");
-        let members = *metrics.membership_config.log_id();
-        let is_current = members == *metrics.committed_membership_config.log_id();
-        require(is_current || members > local_committed, "the committed membership is outdated");
-        let leads = metrics.state == ServerState::Leader;
-        let is_fit = metrics.replication.is_some() == leads || metrics.running_state.is_err();
-        require(is_fit, "the replication metrics don't fit the role");
-        for (id, time) in metrics.heartbeat.iter().flatten().filter(|(id, _)| **id != metrics.id) {
-            let is_real = time.as_deref() <= facts.answered.borrow().get(id);
-            require(is_real, "a heartbeat time is later than any answered request");
-        }
-    }
-
     /// Keeps checking what the library may do late, but must do.
     pub async fn audit(self: Rc<Self>) {
         let (raft, facts) = (self.raft(), &self.facts);

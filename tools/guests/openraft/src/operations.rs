@@ -4,8 +4,8 @@
 use openraft::raft::RuntimeConfigHandle as Switches;
 use whitewater::{disk, task};
 
+use crate::facts::require;
 use crate::members::Edit;
-use crate::promises::require;
 use crate::server::Server;
 use crate::types::index_of;
 

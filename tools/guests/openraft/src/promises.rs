@@ -3,65 +3,19 @@
 //! No timeout can decide that, because a write waits for as long as the quorum is lost. But once
 //! the server has persisted and applied its whole log, a call has nothing left to wait for.
 
-use std::cell::{Cell, RefCell};
-use std::collections::BTreeMap;
 use std::io;
 use std::pin::pin;
-use std::rc::Rc;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use futures_util::future::select;
-use whitewater::disk::SaveId;
 use whitewater::task;
 
-use crate::leader_id::LeaderId;
+use crate::facts::require;
 use crate::status::Observer;
-use crate::types::LogId;
 
 /// The number of times that a server must catch up before a call is overdue. A membership change
 /// needs two entries, a read waits for one lease, and any task may stall.
 const ROUNDS: u32 = 4;
-
-/// Ends the run with a finding unless `is_kept`. The reason becomes the finding's ID.
-pub fn require(is_kept: bool, reason: &str) {
-    if !is_kept {
-        whitewater::fail(format_args!("broken promise: {reason}"));
-    }
-}
-
-/// The events that the store, the state machine, and the transport have seen in this start of the
-/// server. The library's claims must agree with them.
-#[derive(Default)]
-pub struct Facts {
-    pub applied: Cell<Option<LogId>>,
-    /// The end of the latest snapshot that was built or installed.
-    pub snapshot: Cell<Option<LogId>>,
-    /// The greatest index that the log had when the library asked for a snapshot.
-    pub snapshot_asked_at: Cell<u64>,
-    pub last_append: Cell<SaveId>,
-    /// By server, the time of the latest request that it has answered.
-    pub answered: RefCell<BTreeMap<u64, Instant>>,
-    /// The leadership that `on_leader_change` has started, and not yet stopped.
-    pub leadership: Cell<Option<LeaderId>>,
-    /// The commit index, the applied index, the snapshot, and the purge in the previous metrics.
-    pub pointers: Cell<[Option<LogId>; 4]>,
-    /// True if the application has given the library a reason to stop.
-    pub may_stop: Cell<bool>,
-    pub has_returned_error: Cell<bool>,
-    pub calls: Activity,
-    pub machine_calls: Activity,
-    pub builds: Activity,
-}
-
-/// A kind of work, which is in progress for as long as a clone of this value exists.
-#[derive(Clone, Default)]
-pub struct Activity(Rc<()>);
-
-impl Activity {
-    pub fn is_idle(&self) -> bool {
-        Rc::strong_count(&self.0) == 1
-    }
-}
 
 impl Observer {
     /// Awaits a call that depends only on this server's log. Fails the run with this reason if the

@@ -8,8 +8,8 @@ use openraft::raft::linearizable_read::Linearizer;
 use whitewater::{RequestId, task};
 
 use crate::encoding::decode;
+use crate::facts::require;
 use crate::messages::Request;
-use crate::promises::require;
 use crate::server::Server;
 use crate::types::{LogId, Types, index_of};
 

@@ -8,9 +8,8 @@ use openraft::raft::AppendEntriesRequest;
 use whitewater::sync::{mpsc, watch};
 use whitewater::{Reply, RequestId};
 
-use crate::machine::Raft;
 use crate::options::Options;
-use crate::status::Observer;
+use crate::status::{Observer, Raft};
 use crate::types::{Command, Types};
 
 pub struct Server {

@@ -7,6 +7,7 @@
 //! takes from the metrics what belongs to the same vote or the same log.
 
 use std::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
 use std::time::Instant;
 
 use openraft::ServerState;
@@ -16,13 +17,14 @@ use whitewater::sync::watch;
 use whitewater::{Role, Status};
 
 use crate::configuration::Configuration;
-use crate::machine::Raft;
+use crate::facts::{Facts, require};
 use crate::messages::Request;
 use crate::options::Options;
-use crate::promises::{Facts, require};
 use crate::runtime::Kit;
 use crate::saved::{saved_members, value_of};
-use crate::types::{LogId, Metrics, Vote, index_of, term_of, term_of_vote};
+use crate::types::{
+    LogId, Metrics, Snapshot, SnapshotMeta, Types, Vote, index_of, term_of, term_of_vote,
+};
 
 pub struct Observer {
     id: u64,
@@ -43,6 +45,17 @@ pub struct Observer {
     transferred: Cell<Option<Vote>>,
     commit_index: Cell<u64>,
     saved_members: RefCell<Configuration>,
+}
+
+pub type Raft = openraft::Raft<Types, Machine>;
+
+/// The state machine, which machine.rs implements. It and the observer name each other's types.
+#[derive(Clone)]
+pub struct Machine {
+    pub applied: SnapshotMeta,
+    /// The latest snapshot that is complete.
+    pub current: Rc<RefCell<Option<Snapshot>>>,
+    pub observer: Rc<Observer>,
 }
 
 impl Observer {
@@ -137,7 +150,7 @@ impl Observer {
 
     pub fn status(&self) -> Status {
         let metrics = &*self.metrics();
-        self.check(metrics);
+        self.facts.check(metrics, self.vote.get());
         let committed = metrics.local_committed;
         if index_of(committed) > self.commit_index.get() && is_saved(committed) {
             self.commits(committed);

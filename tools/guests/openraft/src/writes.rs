@@ -5,7 +5,7 @@ use openraft::errors::{ClientWriteError, RaftError};
 use openraft::raft::{WriteOption, WriteResult};
 use whitewater::{RequestId, task};
 
-use crate::promises::require;
+use crate::facts::require;
 use crate::server::Server;
 use crate::types::{Command, Types};
 
