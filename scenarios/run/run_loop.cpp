@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scenarios/run/liveness/calm_check.hpp"
+#include "scenarios/run/calm_check.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/storm.hpp"

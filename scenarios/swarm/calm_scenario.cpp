@@ -62,7 +62,7 @@ class CalmScript {
             awake_.erase(silent);
         }
         const bool holds = holds_all ? hold_acknowledgments() : hold_link();
-        write_requests(is_warm && !holds);
+        write_requests(is_warm && !holds ? Repeating::allowed : Repeating::forbidden);
         if (holds_all) {
             wait(draws_["before reads"].any_of({0, 8, 30}));
             for (const NodeId id : awake_)
@@ -152,12 +152,14 @@ class CalmScript {
         return true;
     }
 
+    enum class Repeating : std::uint8_t { forbidden, allowed };
+
     // A request with `for 1ms` is made once, because a repetition may send what the first forgot.
     // But some changes take two requests, so a lone one may be repeated until it takes effect.
-    void write_requests(bool may_repeat) {
+    void write_requests(Repeating repeating) {
         constexpr int most_tries = 12;
         int left = draws_["requests"].any_of({1, 2, 2, 3, 3});
-        const bool repeats = may_repeat && left == 1;
+        const bool repeats = repeating == Repeating::allowed && left == 1;
         for (int i = 0; i < most_tries && left > 0; ++i) {
             const Draws draws = draws_["request"][std::to_string(i)];
             const std::string line = request(draws, repeats ? "" : " for 1ms") + "\n";

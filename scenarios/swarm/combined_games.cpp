@@ -1,6 +1,7 @@
 // Attacks that span several terms. Independent random choices for each term would rarely produce
 // them.
 #include "scenarios/swarm/opponent.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 
 namespace whitewater::scenarios {
 
@@ -200,7 +201,7 @@ void leave_change_open(Script& script) {
 //
 // A rival keeps the old voters because its state machine is slow, or because a crash spares the
 // entries of the changes, but not the commit index that came with them.
-void campaign_with_old_members(Script& script, bool applies_late) {
+void campaign_with_old_members(Script& script, const Swarm& swarm) {
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     const NodeId first = script.position.leader;
     const NodeSet leader = NodeSet::of(first);
@@ -216,7 +217,7 @@ void campaign_with_old_members(Script& script, bool applies_late) {
         script.random_superset({}, rivals - NodeSet::of(slow), changes - added.size());
     if ((old_voters - removed).size() < script.fewest_voters()) return;
     const Duration time_per_change = two_digits(script.round() * 8);
-    const bool crashes = !applies_late || script.draw().one_in(2);
+    const bool crashes = !swarm.applies_late || script.draw().one_in(2);
     // The delay outlasts all changes and the election after them. A Raft that adopts a
     // configuration only when it applies the entry keeps the old voters that long.
     if (crashes)

@@ -20,6 +20,8 @@
 
 namespace whitewater::scenarios {
 
+struct Swarm;
+
 // The state that the opponent expects the cluster to be in after the steps so far.
 struct ExpectedCluster {
     struct ExpectedServer {
@@ -154,7 +156,7 @@ void play_against_stores(Script& script);
 
 // Changes the members of a fresh cluster several times, but some of the old voters apply none of
 // that. A majority of those is then cut off from the leader, which keeps one of the new voters.
-void campaign_with_old_members(Script& script, bool applies_late);
+void campaign_with_old_members(Script& script, const Swarm& swarm);
 
 // Ends the script with a write whose messages are lost, so the leader must resend them by itself.
 void lose_last_write(Script& script);

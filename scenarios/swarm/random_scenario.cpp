@@ -209,7 +209,7 @@ Script game_with_old_members(const Draws& draws, Swarm swarm, std::uint64_t seed
         base.spares = draws["spares"].any_of({0U, 1U, 2U, 2U, 2U});
     swarm.fixed.insert(Setting::liveness);
     Script script = script_with_all_features(draws, swarm, seed);
-    campaign_with_old_members(script, swarm.applies_late);
+    campaign_with_old_members(script, swarm);
     return script;
 }
 
@@ -360,8 +360,8 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     if (can_purge_for_newcomer(swarm) && draws["purges for newcomer"].one_in(24))
         return game_of(game_with_purged_log(draws["purged log"], swarm, seed));
     const bool has_rivals = !swarm.fixed.contains(Setting::nodes) || swarm.base.setup.nodes >= 3;
-    if (is_for_guest(swarm) && supports(swarm, Feature::membership) && has_rivals &&
-        draws["old members"].one_in(24))
+    if ((is_for_guest(swarm) || swarm.applies_late) && supports(swarm, Feature::membership) &&
+        has_rivals && draws["old members"].one_in(24))
         return game_of(game_with_old_members(draws["old members"], swarm, seed));
     std::optional<Scenario> game = game_against_raft(draws, swarm, seed);
     Result<Scenario> drawn = game ? std::move(*game) : chaos(draws, swarm, seed);

@@ -1,4 +1,4 @@
-// Ranges as a scenario writes them.
+// Ranges and percentages as a scenario writes them.
 #include "sim/base/range.hpp"
 
 #include <fmt/format.h>
@@ -14,6 +14,17 @@ std::string with_units(const Range<T>& range) {
 }
 
 }  // namespace
+
+std::string to_text(Ratio r) {
+    const std::int64_t magnitude = r.ppm < 0 ? -r.ppm : r.ppm;
+    std::string text = fmt::format("{}{}", r.ppm < 0 ? "-" : "", magnitude / 10'000);
+    if (magnitude % 10'000 != 0) {
+        std::string digits = fmt::format("{:04}", magnitude % 10'000);
+        while (digits.back() == '0') digits.pop_back();
+        text += "." + digits;
+    }
+    return text + "%";
+}
 
 std::string to_text(const Range<Duration>& range) {
     return with_units(range);

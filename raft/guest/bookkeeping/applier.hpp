@@ -93,7 +93,7 @@ class Applier {
     Index offered_snapshot_;  // the index of the last snapshot offered with WW_SNAPSHOT_TAKEN
     Snapshot latest_offer_;
     bool is_offer_wasted_ = false;
-    Index wanted_snapshot_;   // the index last passed to take_snapshot()
+    Index wanted_snapshot_;  // the index last passed to take_snapshot()
 };
 
 }  // namespace whitewater::raft::guest

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <memory>
 #include <set>
 #include <sstream>
@@ -25,12 +26,13 @@ void run_scripted(Script& script, std::uint64_t needs, const std::string& steps)
         return std::make_unique<raft::guest::Guest>(adapter, settings);
     };
     for (const Finding& finding :
-         run(parse("nodes 3\nliveness off\n" + steps, "files.scenario").value(), options).findings)
+         run(parse("nodes 1\nliveness off\n" + steps, "files.scenario").value(), options).findings)
         EXPECT_NE(finding.verdict, Verdict::safety) << finding.sentence;
 }
 
 // Saves these parts, separated by spaces, with the IDs 1, 2, and so on. A `!` makes one block.
-void save_parts(ww_harness& harness, const std::string& parts) {
+// Returns the last term.
+std::uint64_t save_parts(ww_harness& harness, const std::string& parts) {
     std::uint64_t id = 0;
     std::uint64_t term = 1;
     std::istringstream words(parts);
@@ -48,6 +50,7 @@ void save_parts(ww_harness& harness, const std::string& parts) {
         save.keys = &key;
         harness.save(&harness, &save);
     }
+    return term;
 }
 
 // Returns all that n1's disk holds after a crash at any moment of these saves.
@@ -55,9 +58,9 @@ Strings survivors_of(const std::string& parts, std::uint64_t needs = 0) {
     Strings found;
     Script script;
     script.start = [&](ww_harness& harness, const ww_start& from) {
-        if (from.id != 1) return;
+        script.status.term = std::max<std::uint64_t>(from.term, 1);
         if (from.incarnation == 1) Script::save(harness, 0, 1);
-        if (from.incarnation == 2) save_parts(harness, parts);
+        if (from.incarnation == 2) script.status.term = save_parts(harness, parts);
         if (from.incarnation == 3)
             found.insert(std::string(from.entry_count > 0 ? "L" : "") + (from.term > 1 ? "T" : "") +
                          (from.key_count > 0 ? "K" : ""));
@@ -93,8 +96,8 @@ TEST(SeparateFiles, ASaveThatHasOvertakenIsReportedAloneAndThenWithTheOthers) {
     for (int seed = 1; seed <= 20; ++seed) {
         std::string order;
         Script script;
-        script.start = [](ww_harness& harness, const ww_start& from) {
-            if (from.id == 1) save_parts(harness, "term+log key");
+        script.start = [&script](ww_harness& harness, const ww_start&) {
+            script.status.term = save_parts(harness, "term+log key");
         };
         script.step = [&order](ww_harness&, const ww_event& event) {
             if (event.kind == WW_SAVED)

@@ -1,14 +1,21 @@
 // Tests the slow state machines that the swarm draws.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios::slow_applying_test {
 namespace {
 
 bool slows_applying(const Scenario& scenario) {
-    return print(scenario).find("apply ") != std::string::npos;
+    const std::string text = print(scenario);
+    const auto lines = lines_of(text);
+    return std::any_of(lines.begin(), lines.end(), [](std::string_view line) {
+        return line.contains("apply ") && line.contains(" slow by ");
+    });
 }
 
 // Without games, no seed gets a single fault in the place of a long scenario.
@@ -29,8 +36,7 @@ TEST(SwarmWithLateApplying, HasGamesInWhichOldMembersCampaign) {
     int slowed = 0;
     for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
         const Draws draws(Key(seed).with("swarm"));
-        const bool is_game = !draws["is chain"].one_in(3) && !draws["only chaos"].one_in(2);
-        if (!is_game || !draws["old members"].one_in(12)) continue;
+        if (draws["is chain"].in_percent(25) || !draws["old members"].one_in(24)) continue;
         EXPECT_FALSE(slows_applying(random_scenario(seed))) << seed;
         if (slows_applying(random_scenario(seed, late))) ++slowed;
     }

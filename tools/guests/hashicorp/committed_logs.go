@@ -24,7 +24,9 @@ func committedLogsOptions() []ww.Option {
 	if restoresCommitted == nil {
 		return nil
 	}
-	return []ww.Option{{Name: "restore-committed", Values: "off capped on"}}
+	return []ww.Option{
+		{Name: "restore-committed", Values: "off capped on"},
+	}
 }
 
 // StageCommitIndex keeps the index for the next StoreLogs, which saves both at once.

@@ -58,7 +58,7 @@ TEST(HostileGuest, ThatDoesNothingElectsNobody) {
 TEST(HostileGuest, IsRefusedIfItsHeaderIsNewer) {
     const CommandResult result = run_hostile("newer header");
     EXPECT_EQ(result.code, 2);
-    EXPECT_NE(result.err.find("version 15 of whitewater.h"), std::string::npos) << result.err;
+    EXPECT_NE(result.err.find("version 16 of whitewater.h"), std::string::npos) << result.err;
 }
 
 TEST(HostileGuest, MustBeASharedObjectWithAnAdapter) {

@@ -14,7 +14,7 @@ using raft::guest::bytes_of;
 using raft::guest::view_of;
 
 const char* const version_2 = R"(
-assert read() == b"H" + pack((1, 14))
+assert read() == b"H" + pack((1, 15))
 write("H", 1, "mine", "2.0", 1024, 4, 0, 0, 2, 5, 20, [("storage", "sync async")], [(4, 3, 2)])
 since_version_3 = (0, 0, 0, 0, "", [], 0, 0, 14, [], 0, 1)
 assert read().endswith(pack((11, 12, 13, [("commit", "7")], ["async"], 1, *since_version_3)))

@@ -13,7 +13,7 @@
 #include <set>
 
 #include "raft/invariants/safety/findings.hpp"
-#include "scenarios/run/liveness/calm_check.hpp"
+#include "scenarios/run/calm_check.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/swarm/calm_scenario.hpp"

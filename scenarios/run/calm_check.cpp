@@ -1,5 +1,5 @@
 // Looks at what a cluster has finished by itself, long before its next heartbeat.
-#include "scenarios/run/liveness/calm_check.hpp"
+#include "scenarios/run/calm_check.hpp"
 
 #include <fmt/format.h>
 
