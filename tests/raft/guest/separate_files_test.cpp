@@ -17,11 +17,13 @@ namespace {
 using guest_tests::Script;
 using Strings = std::set<std::string>;
 
-void run_scripted(Script& script, std::uint64_t needs, const std::string& steps) {
+void run_scripted(Script& script, std::uint64_t needs, std::uint64_t seed,
+                  const std::string& steps) {
     ww_raft raft = guest_tests::adapter_for(script);
     raft.needs = needs;
     raft::guest::Adapter adapter(raft);
     RunOptions options;
+    options.seed = seed;
     options.consensus = [&adapter](const raft::Settings& settings) {
         return std::make_unique<raft::guest::Guest>(adapter, settings);
     };
@@ -65,11 +67,11 @@ Strings survivors_of(const std::string& parts, std::uint64_t needs = 0) {
             found.insert(std::string(from.entry_count > 0 ? "L" : "") + (from.term > 1 ? "T" : "") +
                          (from.key_count > 0 ? "K" : ""));
     };
-    for (int seed = 1; seed <= 150; ++seed)
-        run_scripted(script, needs,
-                     fmt::format("seed {}\nwait 1s\ncrash n1\nrestart n1\nwait {}us\n"
+    for (std::uint64_t seed = 1; seed <= 150; ++seed)
+        run_scripted(script, needs, seed,
+                     fmt::format("wait 1s\ncrash n1\nrestart n1\nwait {}us\n"
                                  "crash n1 prefix\nrestart n1\nwait 1s\n",
-                                 seed, seed * 70));
+                                 seed * 70));
     return found;
 }
 
@@ -93,7 +95,7 @@ TEST(SeparateFiles, OneLogKeepsAllSavesInOrder) {
 
 TEST(SeparateFiles, ASaveThatHasOvertakenIsReportedAloneAndThenWithTheOthers) {
     Strings orders;
-    for (int seed = 1; seed <= 20; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         std::string order;
         Script script;
         script.start = [&script](ww_harness& harness, const ww_start&) {
@@ -103,7 +105,7 @@ TEST(SeparateFiles, ASaveThatHasOvertakenIsReportedAloneAndThenWithTheOthers) {
             if (event.kind == WW_SAVED)
                 order += fmt::format("{}{} ", event.id, event.peer ? "*" : "");
         };
-        run_scripted(script, 0, fmt::format("seed {}\nwait 1s\n", seed));
+        run_scripted(script, 0, seed, "wait 1s\n");
         orders.insert(order);
     }
     EXPECT_EQ(orders, (Strings{"1 2 ", "2* 2 "}));
