@@ -32,20 +32,21 @@ impl RaftNetworkFactory<Types> for Network {
     type Network = Client;
 
     async fn new_client(&mut self, to: u64, address: &Address) -> Client {
-        let ((_alive, dropped), options) = (oneshot::channel(), &self.0.options);
+        let ((alive, dropped), options) = (oneshot::channel(), &self.0.options);
         Client {
             network: self.clone(),
             to,
             address: *address,
-            _alive,
+            alive: Some(alive).into(),
             dropped: Some(dropped).into(),
             pipeline: options.is("pipeline", "on").then_some(options.start.inflight as usize),
+            opens_slowly: options.is("streams", "slow"),
             has_timed_out: false.into(),
         }
     }
 
     async fn new_heartbeat_client(&mut self, to: u64, address: &Address) -> Client {
-        Client { pipeline: None, ..self.new_client(to, address).await }
+        Client { pipeline: None, opens_slowly: false, ..self.new_client(to, address).await }
     }
 }
 
@@ -53,10 +54,11 @@ pub struct Client {
     network: Network,
     to: u64,
     pipeline: Option<usize>,
+    opens_slowly: bool,
     has_timed_out: Cell<bool>,
     address: Address,
     /// A channel that closes when the library drops this client.
-    _alive: oneshot::Sender<()>,
+    alive: Cell<Option<oneshot::Sender<()>>>,
     dropped: Cell<Option<oneshot::Receiver<()>>>,
 }
 
@@ -70,6 +72,22 @@ impl Client {
             let is_due = || vote != observer.vote.get() || has_moved();
             observer.answer_if("an outdated connection stays open", is_due, dropped).await
         });
+    }
+
+    /// Takes the time that a stream needs to open. If the server has lost its leadership meanwhile,
+    /// or removed the target, the stream never opens, and the library must go on without it.
+    async fn open_stream(&self) {
+        let observer = &self.network.0;
+        if !self.opens_slowly || !whitewater::random().is_multiple_of(4) {
+            return;
+        }
+        let is_member = || observer.metrics().membership_config.get_node(&self.to).is_some();
+        let (leader, was_member) = (observer.vote.get().leader_id, is_member());
+        task::sleep(whitewater::random_between(Duration::ZERO, observer.options.patience)).await;
+        if leader != observer.vote.get().leader_id || (was_member && !is_member()) {
+            self.alive.take(); // the library keeps the client of a stream that never ends
+            std::future::pending().await
+        }
     }
 
     fn timeout(&self, request: &Request, rpc: &RPCOption) -> Duration {
@@ -130,15 +148,18 @@ impl RaftNetworkV2<Types> for Client {
         requests: S,
         rpc: RPCOption,
     ) -> BoxFuture<'s, Answer<BoxStream<'s, Answer<AppendResult<Types>>>>> {
-        let Some(inflight) = self.pipeline else {
-            return stream_append_sequential(self, requests, rpc);
-        };
-        let (client, stream) = (&*self, whitewater::random());
-        let calls = requests.enumerate().map(move |(number, request)| {
-            let place = Place { stream, number: number as u64 };
-            client.ask(Request::Append(request, Some(place)), rpc.clone())
-        });
-        Box::pin(std::future::ready(Ok(calls.buffered(inflight).boxed_local())))
+        Box::pin(async move {
+            self.open_stream().await;
+            let Some(inflight) = self.pipeline else {
+                return stream_append_sequential(self, requests, rpc).await;
+            };
+            let (client, stream) = (&*self, whitewater::random());
+            let calls = requests.enumerate().map(move |(number, request)| {
+                let place = Place { stream, number: number as u64 };
+                client.ask(Request::Append(request, Some(place)), rpc.clone())
+            });
+            Ok(calls.buffered(inflight).boxed_local())
+        })
     }
 
     async fn vote(&mut self, request: VoteRequest<Types>, rpc: RPCOption) -> VoteAnswer {

@@ -33,6 +33,8 @@ pub const SWITCHES: &[Switch] = &[
     Switch { name: "appends", values: &["whole", "partial"] },
     // The transport implements `stream_append`, and doesn't wait for each reply.
     Switch { name: "pipeline", values: &["off", "on"] },
+    // A stream of appends may take long to open, and never opens once it is outdated.
+    Switch { name: "streams", values: &["prompt", "slow"] },
     // The transport carries the hints of rejections.
     Switch { name: "hints", values: &["on", "off"] },
     // The transport gives up after the shortest election timeout, or ten of them, or when the
