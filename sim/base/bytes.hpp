@@ -42,6 +42,20 @@ constexpr std::uint64_t load_le64(const std::uint8_t* from) {
     return load_le<std::uint64_t>(from);
 }
 
+// Loads the last `size` bytes of something. Overlapping loads avoid a loop. REQUIRES: size < 8.
+constexpr std::uint64_t load_tail(const std::uint8_t* from, std::size_t size) {
+    if (size == 0) return 0;
+    if (size >= 4) {
+        const std::uint64_t low = load_le<std::uint32_t>(from);
+        const std::uint64_t high = load_le<std::uint32_t>(from + size - 4);
+        return low | high << (8 * (size - 4));
+    }
+    const std::uint64_t first = from[0];
+    const std::uint64_t middle = from[size / 2];
+    const std::uint64_t last = from[size - 1];
+    return first | middle << (8 * (size / 2)) | last << (8 * (size - 1));
+}
+
 // REQUIRES: `to` has room for `word`.
 template <class Word>
 void store_le(Word word, std::uint8_t* to) {
@@ -56,7 +70,9 @@ void store_le(Word word, std::uint8_t* to) {
 // Appends fixed-width little-endian integers and length-prefixed byte strings to `out`.
 class Writer {
   public:
-    explicit Writer(Bytes& out) : out_(out) {}
+    explicit Writer(Bytes& out) : out_(out) {
+        if (out.capacity() == 0) out.reserve(64);
+    }
 
     void u8(std::uint8_t v) { out_.push_back(v); }
     void u16(std::uint16_t v) { fixed(v); }
@@ -157,6 +173,13 @@ inline FixedWriter appending(std::size_t size, Bytes& out) {
     const std::size_t begin = out.size();
     out.resize(begin + size);
     return FixedWriter(out.data() + begin);
+}
+
+// Copies bytes into a buffer that is used again and again. It begins with room for most messages.
+inline void overwrite(Bytes& buffer, ByteView bytes) {
+    if (buffer.capacity() == 0) buffer.reserve(200);
+    buffer.clear();
+    buffer.insert(buffer.end(), bytes.begin(), bytes.end());
 }
 
 // Reads one word after the other. REQUIRES: the buffer still has enough bytes for each.

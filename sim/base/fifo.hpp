@@ -14,7 +14,7 @@ namespace whitewater {
 template <class T>
 class Fifo {
   public:
-    bool empty() const { return size() == 0; }
+    bool empty() const { return begin() == end(); }
     std::size_t size() const { return elements_.size() - removed_; }
 
     // Pointers to elements are valid until the next change.
@@ -37,7 +37,8 @@ class Fifo {
         return {begin() + at, count};
     }
 
-    void push_back(T element) { elements_.push_back(std::move(element)); }
+    void push_back(const T& element) { elements_.push_back(element); }
+    void push_back(T&& element) { elements_.push_back(std::move(element)); }
     void append(std::span<const T> added) {
         elements_.insert(elements_.end(), added.begin(), added.end());
     }
@@ -46,10 +47,8 @@ class Fifo {
     // Removes the first `count` elements. REQUIRES: count <= size().
     void pop_front(std::size_t count = 1) {
         removed_ += count;
-        if (removed_ < size()) return;
-        elements_.erase(elements_.begin(),
-                        elements_.begin() + static_cast<std::ptrdiff_t>(removed_));
-        removed_ = 0;
+        if (empty()) return clear();
+        if (removed_ >= fewest_to_reclaim && removed_ >= size()) reclaim();
     }
     void clear() {
         elements_.clear();
@@ -57,6 +56,14 @@ class Fifo {
     }
 
   private:
+    static constexpr std::size_t fewest_to_reclaim = 32;
+
+    [[gnu::noinline]] void reclaim() {
+        elements_.erase(elements_.begin(),
+                        elements_.begin() + static_cast<std::ptrdiff_t>(removed_));
+        removed_ = 0;
+    }
+
     std::vector<T> elements_;  // the first `removed_` are no longer in the queue
     std::size_t removed_ = 0;
 };

@@ -24,9 +24,31 @@ constexpr std::uint64_t combine(std::uint64_t h, std::uint64_t word) {
     return mix((h ^ word) + 0x9E3779B97F4A7C15U);
 }
 
-// Return the hash, which is the same on every machine.
-std::uint64_t hash_bytes(ByteView bytes, std::uint64_t seed = 0);
-std::uint64_t hash_text(std::string_view text, std::uint64_t seed = 0);
+// Returns the hash, which is the same on every machine. The words go alternately to two hashes, so
+// that the processor can multiply for both at the same time.
+constexpr std::uint64_t hash_bytes(ByteView bytes, std::uint64_t seed = 0) {
+    // Adds one word. This is cheaper than mix(), which comes only once, at the end.
+    const auto fold = [](std::uint64_t h, std::uint64_t word) {
+        h = (h ^ word) * 0x9DDFEA08EB382D69U;
+        return h ^ (h >> 32);
+    };
+    std::uint64_t even = seed + 0x9E3779B97F4A7C15U * (bytes.size() + 1);
+    std::uint64_t odd = ~even;
+    const std::uint8_t* next = bytes.data();
+    for (const std::uint8_t* end = next + bytes.size() / 16 * 16; next != end; next += 16) {
+        even = fold(even, load_le64(next));
+        odd = fold(odd, load_le64(next + 8));
+    }
+    if (bytes.size() % 16 >= 8) {
+        even = fold(even, load_le64(next));
+        next += 8;
+    }
+    return mix(fold(even, fold(odd, load_tail(next, bytes.size() % 8))));
+}
+
+inline std::uint64_t hash_text(std::string_view text, std::uint64_t seed = 0) {
+    return hash_bytes(as_bytes(text), seed);
+}
 
 // Returns a checksum for messages and disk records. It misses a flipped bit or a torn tail with a
 // probability of 2^-32.

@@ -1,11 +1,15 @@
 // Puts the addresses of machines into words.
 #include "sim/base/ids.hpp"
 
+#include <charconv>
+
 namespace whitewater {
 
 std::string name_of(NodeId id) {
     if (id == nobody) return "-";
-    return is_client(id) ? "c" + std::to_string(id.value - 64) : "n" + std::to_string(id.value);
+    std::array<char, 12> name{is_client(id) ? 'c' : 'n'};
+    const std::uint32_t number = is_client(id) ? id.value - 64 : id.value;
+    return {name.data(), std::to_chars(&name[1], name.data() + name.size(), number).ptr};
 }
 
 std::string names_of(NodeSet set) {

@@ -55,7 +55,7 @@ class Paged {
     void push_back(T element) {
         if (empty() || pages_.back().size() == per_page) {
             pages_.emplace_back();
-            if (pages_.size() > 1) pages_.back().reserve(per_page);
+            pages_.back().reserve(pages_.size() > 1 ? per_page : per_page / 16);
         }
         pages_.back().push_back(std::move(element));
     }

@@ -61,7 +61,7 @@ std::uint64_t uniform(Key key, std::uint64_t lo, std::uint64_t hi) {
 Duration uniform(Key key, Duration lo, Duration hi) {
     CHECK(lo <= hi, "uniform over an empty range {}..{}", to_text(lo), to_text(hi));
     const auto span = static_cast<std::uint64_t>(hi.us - lo.us);
-    return lo + Duration{static_cast<std::int64_t>(uniform(key, 0, span))};
+    return lo + Duration{static_cast<std::int64_t>(multiply_high(key.bits(), span + 1))};
 }
 
 bool chance(Key key, Ratio p) {

@@ -3,12 +3,16 @@
 
 #include <cstdint>
 #include <string_view>
+#include <type_traits>
 
 #include "sim/base/hash.hpp"
 #include "sim/base/ratio.hpp"
 #include "sim/base/time.hpp"
 
 namespace whitewater {
+
+template <class Text>
+concept ComputedText = std::is_convertible_v<Text, std::string_view> && !std::is_array_v<Text>;
 
 // Names one random draw by the seed and the purpose of the draw. Keys built from the same words in
 // the same order always draw the same value. So removing a fault from a scenario doesn't change
@@ -24,7 +28,18 @@ class Key {
         next.state_ = combine(state_, word);
         return next;
     }
-    [[nodiscard]] Key with(std::string_view word) const { return with(hash_text(word)); }
+    // A literal word, which the compiler hashes.
+    struct Literal {
+        template <std::size_t size>
+        consteval Literal(const char (&word)[size]) {  // NOLINT(google-explicit-constructor)
+            std::uint8_t bytes[size]{};
+            for (std::size_t i = 0; i < size; ++i) bytes[i] = static_cast<std::uint8_t>(word[i]);
+            hash = hash_bytes({bytes, size - 1});
+        }
+        std::uint64_t hash = 0;
+    };
+    [[nodiscard]] constexpr Key with(Literal word) const { return with(word.hash); }
+    [[nodiscard]] Key with(const ComputedText auto& word) const { return with(hash_text(word)); }
 
     // Returns 64 uniform bits, always the same for the same key.
     constexpr std::uint64_t bits() const { return mix(state_ ^ 0xD1B54A32D192ED03U); }
