@@ -64,7 +64,7 @@ std::uint64_t Disk::end_sync(std::uint8_t number, const Sync& sync) {
     return sync.writes > file.applied ? apply_first(file, sync.writes - file.applied) : 0;
 }
 
-void Disk::fail_sync(std::uint8_t number, const Sync& sync) {
+[[gnu::noinline]] void Disk::fail_sync(std::uint8_t number, const Sync& sync) {
     File& file = at(number);
     for (; file.applied < sync.writes; ++file.applied) {
         file.pending_bytes.pop_front(file.pending.front().size);
@@ -87,10 +87,12 @@ void Disk::rot(std::uint8_t number, const std::vector<Range<std::uint64_t>>& off
 
 std::uint64_t Disk::apply_first(File& file, std::size_t count) {
     std::size_t at = 0;
-    for (std::size_t i = 0; i < count; ++i) {
-        const Write& write = file.pending[i];
-        file.durable.write(write.offset, file.pending_bytes.subspan(at, write.size));
-        at += write.size;
+    for (std::size_t i = 0; i < count;) {
+        Write joined = file.pending[i++];  // with those that continue it, as a log's do
+        while (i < count && file.pending[i].offset == joined.offset + joined.size)
+            joined.size += file.pending[i++].size;
+        file.durable.write(joined.offset, file.pending_bytes.subspan(at, joined.size));
+        at += joined.size;
     }
     file.pending.pop_front(count);
     file.pending_bytes.pop_front(at);

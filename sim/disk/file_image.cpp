@@ -5,13 +5,15 @@
 
 namespace whitewater::sim {
 
-void FileImage::write(std::uint64_t offset, ByteView bytes) {
+[[gnu::noinline]] void FileImage::write(std::uint64_t offset, ByteView bytes) {
     if (bytes.empty() || offset + bytes.size() <= begin_) return;
     if (offset < begin_)
         return write(begin_, bytes.subspan(static_cast<std::size_t>(begin_ - offset)));
+    if (offset > size_) write(size_, Bytes(static_cast<std::size_t>(offset - size_)));
     size_ = std::max(size_, offset + bytes.size());
     const std::uint64_t first = begin_ / page_size;
-    while ((first + pages_.size()) * page_size < size_) pages_.push_back(std::make_unique<Page>());
+    while ((first + pages_.size()) * page_size < size_)
+        pages_.emplace_back(new Page);  // make_unique would clear it
     while (!bytes.empty()) {
         Page& page = *pages_[static_cast<std::size_t>(offset / page_size - first)];
         const auto begin = static_cast<std::size_t>(offset % page_size);
@@ -46,7 +48,6 @@ void FileImage::discard_before(std::uint64_t offset) {
 }
 
 void FileImage::truncate(std::uint64_t size) {
-    write(size, Bytes(static_cast<std::size_t>(size_ - size)));
     size_ = size;
     pages_.resize(std::min(
         pages_.size(),

@@ -76,7 +76,7 @@ bool Network::ActiveFault::acts_on(const OnLinks& on, const MessageInTransit& me
     if (rule == nullptr) return true;
     if (rule->answer != ReplyAnswer::any && rule->answer != message.answer) return false;
     if (is_released(message.kind, message.from, message.to)) return false;
-    if (rule->nth != 0 && ++seen[message.link.number] != rule->nth) return false;
+    if (rule->nth != 0 && ++seen[{message.from, message.to}] != rule->nth) return false;
     return chance(message.key.with(text_hash), rule->share.value());
 }
 
@@ -111,8 +111,7 @@ Network::ActiveFault* Network::find(std::uint64_t ordinal) const {
     return nullptr;
 }
 
-bool Network::stops(NodeId from, NodeId to) {
-    if (is_connected(from, to)) return false;
+[[gnu::noinline]] void Network::note_blocking(NodeId from, NodeId to) {
     for (const auto& active : active_faults_) {
         if (active->healed.contains(from) || active->healed.contains(to)) continue;
         const auto* on = std::get_if<OnLinks>(&active->fault);
@@ -120,7 +119,6 @@ bool Network::stops(NodeId from, NodeId to) {
                           : unreachable(std::get<Partition>(active->fault), from).contains(to))
             active->matched = 1;
     }
-    return true;
 }
 
 std::optional<std::uint64_t> Network::matched(std::uint64_t ordinal) const {

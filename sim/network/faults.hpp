@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "sim/network/network.hpp"
@@ -18,8 +19,8 @@ struct Network::ActiveFault {
     NodeSet healed;                 // the fault no longer touches their links
     std::vector<Release> released;  // messages that a hold no longer keeps
     std::uint64_t matched = 0;      // see Network::matched()
-    std::map<std::uint32_t, std::uint64_t>
-        seen{};  // for MessageRule::nth: the number of messages, by link
+    // For MessageRule::nth: the number of messages, by sender and receiver.
+    std::map<std::pair<NodeId, NodeId>, std::uint64_t> seen{};
 
     // Ends the fault for the links of `nodes`. But an isolated node stays cut off from them until
     // it is healed itself. Returns false if the fault touched none of these links.

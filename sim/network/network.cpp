@@ -27,26 +27,23 @@ Network::Network(std::uint64_t seed, const NetworkSettings& settings,
                  std::vector<std::string> message_kinds)
     : key_(Key(seed).with("network")),
       settings_(settings),
-      message_kinds_(std::move(message_kinds)),
-      link_numbers_(std::size_t{max_addresses} * max_addresses, 0) {}
+      message_kinds_(std::move(message_kinds)) {}
 
 Network::~Network() = default;
 
-Network::Link& Network::link(NodeId from, NodeId to) {
-    std::uint16_t& number = link_numbers_[std::size_t{from.value} * max_addresses + to.value];
-    if (number == 0) {
-        number = static_cast<std::uint16_t>(links_.size() + 1);
-        links_.push_back(std::make_unique<Link>());
-        links_.back()->number = number;
-        links_.back()->key = key_.with(from.value).with(to.value);
-    }
-    return *links_[number - 1U];
+// Most pairs of addresses never talk, so a link is made for its first message.
+[[gnu::noinline]] Network::Link& Network::open_link(NodeId from, NodeId to, std::uint8_t kind) {
+    std::vector<Link>& row = links_[from.value];
+    if (to.value >= row.size()) row.resize(to.value + 1);
+    Link& link = row[to.value];
+    link.key = key_.with(from.value).with(to.value);
+    link.kinds.resize(std::max(std::size_t{kind} + 1, message_kinds_.size()));
+    return link;
 }
 
 std::uint64_t Network::sent(std::uint8_t kind, NodeId from, NodeId to, ReplyAnswer answer) const {
-    const auto number = link_numbers_[std::size_t{from.value} * max_addresses + to.value];
-    if (number == 0) return 0;
-    const std::vector<Traffic>& kinds = links_[number - 1U]->kinds;
+    if (to.value >= links_[from.value].size()) return 0;
+    const std::vector<Traffic>& kinds = links_[from.value][to.value].kinds;
     const auto count = [answer](const Traffic& traffic) {
         if (answer != ReplyAnswer::any) return traffic.sent[static_cast<std::size_t>(answer)];
         return traffic.sent[0] + traffic.sent[1] + traffic.sent[2];
@@ -75,14 +72,15 @@ Duration Network::latency(Key key) const {
 }
 
 const Fate& Network::send(NodeId from, NodeId to, const MessageLabel& label, Time now) {
-    auto& kinds = link(from, to).kinds;
-    if (label.kind >= kinds.size()) kinds.resize(std::size_t{label.kind} + 1);
-    ++kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
+    std::vector<Link>& row = links_[from.value];
+    const bool is_open = to.value < row.size() && label.kind < row[to.value].kinds.size();
+    Link& on = is_open ? row[to.value] : open_link(from, to, label.kind);
+    ++on.kinds[label.kind].sent[static_cast<std::size_t>(label.answer)];
     return decide_fate(from, to, label, now);
 }
 
 const Fate& Network::decide_fate(NodeId from, NodeId to, const MessageLabel& label, Time now) {
-    Link& on = link(from, to);
+    Link& on = links_[from.value][to.value];
     MessageInTransit message{.from = from,
                              .to = to,
                              .kind = label.kind,
@@ -111,7 +109,7 @@ const Fate& Network::drop(DropCause cause) {
     return fate_;
 }
 
-void Network::apply_faults(MessageInTransit& message) {
+[[gnu::noinline]] void Network::apply_faults(MessageInTransit& message) {
     for (const auto& active : active_faults_) {
         const auto* on = std::get_if<OnLinks>(&active->fault);
         if (on == nullptr || std::holds_alternative<Cut>(on->fault)) continue;

@@ -55,7 +55,11 @@ class Network {
     bool is_connected(NodeId from, NodeId to) const { return !blocked_[from.value].contains(to); }
     // Returns true if a message is lost for that reason, and notes that these faults took effect.
     // The world also asks when a message arrives.
-    bool stops(NodeId from, NodeId to);
+    bool stops(NodeId from, NodeId to) {
+        if (is_connected(from, to)) return false;
+        note_blocking(from, to);
+        return true;
+    }
 
     // Returns the number of messages of this kind that were sent on the link. any_kind: of all
     // kinds.
@@ -106,7 +110,6 @@ class Network {
         RepeatCounter uses;
     };
     struct Link {
-        std::uint32_t number = 0;
         Key key{0};  // made from the seed, the sender, and the receiver
         Time last_arrival;
         Time last_reordered;  // the latest arrival that no other message waits for
@@ -115,7 +118,7 @@ class Network {
     struct ActiveFault;
     struct MessageInTransit;
 
-    Link& link(NodeId from, NodeId to);
+    Link& open_link(NodeId from, NodeId to, std::uint8_t kind);
     Key key_of(Link& link, const MessageLabel& label);
     Duration latency(Key key) const;
     const Fate& drop(DropCause cause);
@@ -127,6 +130,7 @@ class Network {
     void free_held(Condition condition, Change& change);
     template <class Condition>
     void end_where(Condition condition, Change& change);
+    void note_blocking(NodeId from, NodeId to);
     void update_blocked();
     void add_blocked(const ActiveFault& active);
 
@@ -135,8 +139,7 @@ class Network {
     NetworkEffects effects_;
     std::vector<std::string> message_kinds_;
 
-    std::vector<std::uint16_t> link_numbers_;  // by sender and receiver; 0: unused link
-    std::vector<std::unique_ptr<Link>> links_;
+    std::array<std::vector<Link>, max_addresses> links_;  // by sender and receiver
 
     std::array<NodeSet, max_addresses> blocked_{};  // by sender: the unreachable receivers
     std::vector<std::unique_ptr<ActiveFault>> active_faults_;  // by increasing ordinal

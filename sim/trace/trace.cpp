@@ -1,8 +1,7 @@
-// The fingerprint, the Collector, and the simulator's schema.
+// Recording with details, the Collector, and the simulator's schema.
 #include "sim/trace/trace.hpp"
 
 #include <algorithm>
-#include <bit>
 
 #include "sim/base/shared_texts.hpp"
 #include "sim/base/text.hpp"
@@ -10,25 +9,10 @@
 
 namespace whitewater::sim {
 
-// Multiplies each field by its own odd constant, so any changed field changes the sum. The rotation
-// moves the well-mixed high bits of the product down. The products are independent, so the
-// processor computes them in parallel, and each event adds only one multiplication to the critical
-// path.
-void Recorder::fold(const Record& record, std::string_view text) {
-    const std::uint64_t what =
-        std::uint64_t{static_cast<std::uint8_t>(record.kind)} | std::uint64_t{record.label} << 8 |
-        std::uint64_t{record.node.value} << 16 | std::uint64_t{record.peer.value} << 40;
-    std::uint64_t sum = what * 0x9E3779B97F4A7C15U;
-    sum += std::rotl(static_cast<std::uint64_t>(record.time.us) * 0xC2B2AE3D27D4EB4FU, 29);
-    sum ^= std::rotl(record.cause * 0x165667B19E3779F9U, 31);
-    sum += std::rotl(record.msg * 0x85EBCA77C2B2AE63U, 37);
-    sum ^= std::rotl(record.term * 0x27D4EB2F165667C5U, 41);
-    sum += std::rotl(record.op.value * 0xD6E8FEB86659FD93U, 43);
-    sum ^= std::rotl(record.a * 0xA0761D6478BD642FU, 47);
-    sum += std::rotl(record.b * 0xE7037ED1A0B428DBU, 53);
-    if (!text.empty()) sum ^= hash_text(text);
-    fingerprint_ = (std::rotl(fingerprint_, 23) ^ sum) * 0x9DDFEA08EB382D69U;
-    fingerprint_ ^= fingerprint_ >> 32;
+void Recorder::pass_on(Record record, std::string_view text) {
+    without_text_ = text.empty() ? record.node : nobody;
+    if (is_tracing()) used_labels_.insert({record.kind, record.label});
+    sink_->on_record(record, text);
 }
 
 Seq Recorder::record(Record&& record, Details details, std::string_view words) {
@@ -200,6 +184,7 @@ std::vector<NodeSet> Details::groups_in(std::span<const Detail> addresses) {
 
 // Adds a detail behind all others of its key, so that the list stays sorted by key.
 void DetailList::insert(DetailKey key, std::uint64_t value) {
+    if (all_.capacity() == 0) all_.reserve(32);
     all_.push_back({.value = value, .key = key});
     for (auto added = all_.end() - 1; added != all_.begin() && (added - 1)->key > key; --added)
         std::iter_swap(added - 1, added);

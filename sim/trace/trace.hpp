@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <bit>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -239,12 +240,12 @@ class Recorder {
     bool is_tracing() const { return depth_ == Sink::Depth::everything; }
 
     // Records an event and returns its number. `text` is data, such as a value, and part of the
-    // fingerprint. The record is changed in place because the wide loads of a copy would have to
-    // wait for the narrower stores just before them.
-    Seq record(Record&& record, std::string_view text = {}) {
+    // fingerprint.
+    [[gnu::always_inline]] Seq record(Record&& record, std::string_view text = {}) {
         record.seq = ++last_;
         fold(record, text);
-        if (sink_ != nullptr) pass_on(record, text);
+        if (sink_ != nullptr) [[unlikely]]
+            pass_on(record, text);
         return last_;
     }
 
@@ -297,11 +298,8 @@ class Recorder {
 
   private:
     void fold(const Record& record, std::string_view text);
-    void pass_on(const Record& record, std::string_view text) {
-        without_text_ = text.empty() ? record.node : nobody;
-        if (is_tracing()) used_labels_.insert({record.kind, record.label});
-        sink_->on_record(record, text);
-    }
+    // Takes a copy, so that a record can stay in registers if there is no sink.
+    void pass_on(Record record, std::string_view text);
 
     Sink* sink_ = nullptr;
     Sink::Depth depth_{};
@@ -312,6 +310,27 @@ class Recorder {
     std::set<std::pair<Kind, std::uint8_t>> used_labels_;
 };
 
+// Multiplies each field by its own odd constant, so any changed field changes the sum. The rotation
+// moves the well-mixed high bits of the product down. The products are independent, so the
+// processor computes them in parallel, and each event adds only one multiplication to the critical
+// path. Inlining drops the fields that an event leaves empty.
+[[gnu::always_inline]] inline void Recorder::fold(const Record& record, std::string_view text) {
+    const std::uint64_t what =
+        std::uint64_t{static_cast<std::uint8_t>(record.kind)} | std::uint64_t{record.label} << 8 |
+        std::uint64_t{record.node.value} << 16 | std::uint64_t{record.peer.value} << 40;
+    std::uint64_t sum = what * 0x9E3779B97F4A7C15U;
+    sum += std::rotl(static_cast<std::uint64_t>(record.time.us) * 0xC2B2AE3D27D4EB4FU, 29);
+    sum ^= std::rotl(record.cause * 0x165667B19E3779F9U, 31);
+    sum += std::rotl(record.msg * 0x85EBCA77C2B2AE63U, 37);
+    sum ^= std::rotl(record.term * 0x27D4EB2F165667C5U, 41);
+    sum += std::rotl(record.op.value * 0xD6E8FEB86659FD93U, 43);
+    sum ^= std::rotl(record.a * 0xA0761D6478BD642FU, 47);
+    sum += std::rotl(record.b * 0xE7037ED1A0B428DBU, 53);
+    if (!text.empty()) sum ^= hash_text(text);
+    fingerprint_ = (std::rotl(fingerprint_, 23) ^ sum) * 0x9DDFEA08EB382D69U;
+    fingerprint_ ^= fingerprint_ >> 32;
+}
+
 // A recorder, with the time and the cause of the events that happen now.
 struct Timeline {
     Recorder recorder;
@@ -319,7 +338,7 @@ struct Timeline {
     Seq cause = 0;
     std::uint64_t steps = 0;  // the events that the world has executed
 
-    Seq record(Record&& event, std::string_view text = {}) {
+    [[gnu::always_inline]] Seq record(Record&& event, std::string_view text = {}) {
         event.time = now;
         event.cause = cause;
         return recorder.record(std::move(event), text);
