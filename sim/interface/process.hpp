@@ -59,12 +59,13 @@ class Process {
 };
 
 // The machine that a process runs on. It outlives the process. The simulator has one implementation
-// (host.hpp), and the server on a real network has the other (tools/server/machine).
+// (sim/world), and the server on a real network has the other (tools/server/machine).
 class Machine {
   public:
+    explicit Machine(NodeId id) : id_(id) {}
     virtual ~Machine() = default;
 
-    virtual NodeId id() const = 0;
+    NodeId id() const { return id_; }
     virtual std::uint64_t incarnation() const = 0;  // 1 at the first boot, one more per restart
 
     // Returns the time on this machine's clock, which may be wrong.
@@ -132,6 +133,9 @@ class Machine {
 
     // Returns true if no file can grow at the moment.
     virtual bool is_disk_full() const { return false; }
+
+  private:
+    NodeId id_;
 };
 
 }  // namespace whitewater::sim

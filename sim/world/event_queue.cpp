@@ -111,7 +111,7 @@ Event EventQueue::remove_first() {
     return release(entry);
 }
 
-std::uint32_t EventQueue::pop_far() {
+[[gnu::noinline]] std::uint32_t EventQueue::pop_far() {
     const std::uint32_t entry = far_;
     far_ = join_children(entry);
     return entry;

@@ -23,7 +23,8 @@ bool counts_as(CrashAt::IoAction action, CrashAt::IoAction awaited) {
 
 }  // namespace
 
-std::optional<PendingCrash> World::State::due_crash(Host& host, CrashAt::IoAction action) {
+[[gnu::noinline]] std::optional<PendingCrash> World::State::due_crash(Host& host,
+                                                                      CrashAt::IoAction action) {
     std::optional<PendingCrash> due;
     for (PendingCrash& crash : host.pending_crashes) {
         if (!counts_as(action, crash.at.action) || --crash.remaining > 0) continue;
@@ -45,7 +46,7 @@ void World::State::perform(Host& host, CrashAt::IoAction action, Act act) {
     if (due) crash_at(host, *due);
 }
 
-void World::State::crash_in_stall(const Event& event) {
+[[gnu::noinline]] void World::State::crash_in_stall(const Event& event) {
     Host& host = *hosts[event.node];
     const auto found =
         std::find_if(host.pending_crashes.begin(), host.pending_crashes.end(),
@@ -66,8 +67,6 @@ void World::State::send_farewell(Host& host) {
 
 // -- I/O ----------------------------------------------------------------------------------------
 
-// `flatten` inlines everything that a function calls. So the callees that handle rare faults, such
-// as fail_write(), are `noinline`. They would add much code, and seconds to the build.
 [[gnu::flatten]] Seq World::State::send(Host& host, NodeId to, const MessageLabel& label,
                                         ByteView bytes) {
     const NodeId from = host.machine.id();
@@ -96,7 +95,7 @@ void World::State::send_farewell(Host& host) {
         packet.label = label;
         packet.sent = sent;
         packet.copy = copy;
-        packet.bytes.assign(bytes.begin(), bytes.end());
+        overwrite(packet.bytes, bytes);
         packet.sent_checksum.reset();
         if (fate.damage && label.stream == nullptr) flip_a_bit(packet, *fate.damage);
         return slot;
@@ -161,123 +160,110 @@ void World::State::set_timer(Host& host, LocalTime deadline) {
 // -- The interface for programs -------------------------------------------------------------------
 
 std::uint64_t SimulatedMachine::incarnation() const {
-    return world_.state_->host(id_).incarnation;
+    return host_.incarnation;
 }
 
 LocalTime SimulatedMachine::now() const {
-    return world_.local_time(id_);
+    return host_.clock.local(world_.now);
 }
 
-void SimulatedMachine::set_timer(LocalTime deadline) {
-    Host& host = world_.state_->host(id_);
-    if (host.is_up) world_.state_->set_timer(host, deadline);
+[[gnu::flatten]] void SimulatedMachine::set_timer(LocalTime deadline) {
+    if (host_.is_up) world_.set_timer(host_, deadline);
 }
 
 Duration SimulatedMachine::apply_delay() {
-    World::State& s = *world_.state_;
     Duration total;
-    for (const ApplyDelay& delay : s.host(id_).apply_delays) {
-        s.fired[delay.ordinal - 1] = 1;
+    for (const ApplyDelay& delay : host_.apply_delays) {
+        world_.fired[delay.ordinal - 1] = 1;
         total = total + delay.by;
-        s.delays_end = std::max(s.delays_end, s.now + total);  // the wait may outlast the fault
+        // The wait may outlast the fault.
+        world_.delays_end = std::max(world_.delays_end, world_.now + total);
     }
     return total;
 }
 
 Seq SimulatedMachine::send(NodeId to, const MessageLabel& label, ByteView bytes) {
-    CHECK(to != id_, "{} sends to itself", name_of(id_));
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
+    CHECK(to != id(), "{} sends to itself", name_of(id()));
     Seq sent = 0;
-    s.perform(host, label.confirms_write ? CrashAt::IoAction::answer : CrashAt::IoAction::send,
-              [&] { sent = s.send(host, to, label, bytes); });
+    const auto action = label.confirms_write ? CrashAt::IoAction::answer : CrashAt::IoAction::send;
+    world_.perform(host_, action, [&] { sent = world_.send(host_, to, label, bytes); });
     return sent;
 }
 
 WriteResult SimulatedMachine::write(std::uint8_t file, std::uint64_t offset, ByteView bytes) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
     WriteResult result = WriteResult::failed;
-    s.perform(host, CrashAt::IoAction::write, [&] { result = s.write(host, file, offset, bytes); });
+    world_.perform(host_, CrashAt::IoAction::write,
+                   [&] { result = world_.write(host_, file, offset, bytes); });
     return result;
 }
 
 void SimulatedMachine::sync(std::uint8_t file, Ticket ticket) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
-    s.perform(host, CrashAt::IoAction::sync, [&] { s.begin_sync(host, file, ticket); });
+    world_.perform(host_, CrashAt::IoAction::sync, [&] { world_.begin_sync(host_, file, ticket); });
 }
 
 void SimulatedMachine::change_file(const FileChange& change) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
-    if (change.kind == FileChange::Kind::read && host.is_up) return s.change_file(host, change);
+    if (change.kind == FileChange::Kind::read && host_.is_up)
+        return world_.change_file(host_, change);
     auto action = change.is_sync() ? CrashAt::IoAction::sync : CrashAt::IoAction::write;
     if (change.kind == FileChange::Kind::rename) action = CrashAt::IoAction::rename;
-    s.perform(host, action, [&] { s.change_file(host, change); });
+    world_.perform(host_, action, [&] { world_.change_file(host_, change); });
 }
 
 // The crash stays pending until its moment, so that it can be called off, but counts no more
 // stalls.
 void SimulatedMachine::stall(Duration lasting) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
-    std::optional<PendingCrash> due = World::State::due_crash(host, CrashAt::IoAction::stall);
+    std::optional<PendingCrash> due = World::State::due_crash(host_, CrashAt::IoAction::stall);
     if (!due) return;
     due->remaining = ~std::uint64_t{0};
-    host.pending_crashes.push_back(*due);
-    const Time wakes = std::min(host.clock.reaches(now() + lasting, s.now), s.now + lasting);
-    Event& end = s.queue.push(std::max(s.now, Time{wakes.us - 1}), EventKind::stall_ends);
+    host_.pending_crashes.push_back(*due);
+    const Time wakes =
+        std::min(host_.clock.reaches(now() + lasting, world_.now), world_.now + lasting);
+    Event& end = world_.queue.push(std::max(world_.now, Time{wakes.us - 1}), EventKind::stall_ends);
     end.stamp = due->ordinal;
-    end.node = address_of(id_);
+    end.node = address_of(id());
 }
 
 void SimulatedMachine::set_farewell(std::uint8_t kind, ByteView bytes) {
-    Host& host = world_.state_->host(id_);
-    host.farewell_kind = kind;
-    host.farewell.assign(bytes.begin(), bytes.end());
+    host_.farewell_kind = kind;
+    host_.farewell.assign(bytes.begin(), bytes.end());
 }
 
 void SimulatedMachine::discard(std::uint8_t file, std::uint64_t before) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
-    s.perform(host, CrashAt::IoAction::write, [&] { host.disk.discard(file, before); });
+    world_.perform(host_, CrashAt::IoAction::write, [&] { host_.disk.discard(file, before); });
 }
 
 void SimulatedMachine::truncate(std::uint8_t file, std::uint64_t size) {
-    world_.state_->host(id_).disk.truncate(file, size);
+    host_.disk.truncate(file, size);
 }
 
 std::uint64_t SimulatedMachine::discarded(std::uint8_t file) const {
-    return world_.state_->host(id_).disk.begin(file);
+    return host_.disk.begin(file);
 }
 
 Bytes SimulatedMachine::read(std::uint8_t file) const {
-    return world_.state_->host(id_).disk.read(file);
+    return host_.disk.read(file);
 }
 
 void SimulatedMachine::halt() {
-    Host& host = world_.state_->host(id_);
-    if (host.is_up) world_.state_->halt(host);
+    if (host_.is_up) world_.halt(host_);
 }
 
 Seq SimulatedMachine::record(Record record, std::string_view text) {
-    World::State& s = *world_.state_;
-    if (!s.host(id_).is_up) return 0;
-    record.node = id_;
-    return s.record(std::move(record), text);
+    if (!host_.is_up) return 0;
+    record.node = id();
+    return world_.record(std::move(record), text);
 }
 
 bool SimulatedMachine::wants_contents() const {
-    return world_.recorder().wants_contents();
+    return world_.recorder.wants_contents();
 }
 
 bool SimulatedMachine::remark(std::string_view lines) {
-    return world_.recorder().remark(id_, lines);
+    return world_.recorder.remark(id(), lines);
 }
 
 bool SimulatedMachine::is_dying() const {
-    return !world_.state_->host(id_).is_up;
+    return !host_.is_up;
 }
 
 }  // namespace whitewater::sim

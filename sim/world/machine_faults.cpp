@@ -197,18 +197,16 @@ Seq World::State::fail(Host& host, StateMachineCall call) {
 }
 
 bool SimulatedMachine::fails(StateMachineCall call) {
-    return world_.state_->fail(world_.state_->host(id_), call) != 0;
+    return world_.fail(host_, call) != 0;
 }
 
 // The machine comes back like one that has halted for a disk that is repaired by now.
 bool SimulatedMachine::reboots_for(StateMachineCall call) {
-    World::State& s = *world_.state_;
-    Host& host = s.host(id_);
-    const Seq injected = s.fail(host, call);
+    const Seq injected = world_.fail(host_, call);
     if (injected == 0) return false;
-    if (host.disk_error == 0) host.is_repaired = true;
-    host.disk_error = injected;
-    s.halt(host);
+    if (host_.disk_error == 0) host_.is_repaired = true;
+    host_.disk_error = injected;
+    world_.halt(host_);
     return true;
 }
 
@@ -229,13 +227,13 @@ bool SimulatedMachine::reboots_for(StateMachineCall call) {
 }
 
 bool SimulatedMachine::is_disk_full() const {
-    const std::vector<DiskFault>& faults = world_.state_->host(id_).disk_faults;
+    const std::vector<DiskFault>& faults = host_.disk_faults;
     return std::any_of(faults.begin(), faults.end(), [](const DiskFault& active) {
         return std::holds_alternative<DiskFull>(active.fault);
     });
 }
 
-bool World::State::fail(Host& host, DiskFails::Operation operation) {
+[[gnu::noinline]] bool World::State::fail(Host& host, DiskFails::Operation operation) {
     const auto hits_whole_disk = [operation](const DiskFault& active) {
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         return fails != nullptr && fails->operation == operation && fails->files.is_empty();

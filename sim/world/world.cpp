@@ -24,7 +24,7 @@ void World::add_machine(NodeId id, Program program, std::span<const Bytes> files
     State& s = *state_;
     CHECK(is_node(id) || is_client(id), "{} is no address", id.value);
     CHECK(!s.machines.contains(id), "{} is there already", name_of(id));
-    s.hosts[id.value] = std::make_unique<Host>(SimulatedMachine(*this, id), std::move(program),
+    s.hosts[id.value] = std::make_unique<Host>(*this, id, std::move(program),
                                                Disk(s.settings.seed, id, s.settings.disk));
     s.machines.insert(id);
     Host& host = *s.hosts[id.value];
@@ -84,28 +84,26 @@ Time World::next_event() const {
     return state_->queue.is_empty() ? Time::never() : state_->queue.top().time;
 }
 
-void World::step() {
+[[gnu::flatten]] void World::step(const Horizon& horizon) {
     State& s = *state_;
     CHECK(!s.queue.is_empty(), "no event is left");
-    s.destroy_crashed();
-    const Event event = s.queue.pop();
-    s.now = event.time;
-    ++s.steps;
     const CausedBy outside(s.cause, 0);
-    if (s.must_wait(event)) {
-        Host& host = *s.hosts[event.node];
-        host.waiting.push_back(event);
-        if (host.paused_by != 0) s.fired[host.paused_by - 1] = 1;
-    } else {
-        s.execute(event);
-    }
     s.destroy_crashed();
+    do {
+        s.step();
+    } while (s.now < horizon.time && s.steps < horizon.steps &&
+             s.recorder.last() < horizon.events && s.packets.in_use() < horizon.messages &&
+             !s.queue.is_empty() && s.queue.top().time <= horizon.time);
 }
 
 void World::advance_to(Time t) {
     CHECK(now() <= t && t <= next_event(), "time cannot go from {} to {}", to_text(now()),
           to_text(t));
-    state_->now = t;
+    state_->set_time(t);
+}
+
+World::Instant World::instant() const {
+    return state_->instant;
 }
 
 std::size_t World::messages_in_flight() const {
@@ -214,6 +212,29 @@ const NetworkEffects& World::network_effects() const {
 
 // Executes the events of a run.
 
+void World::State::set_time(Time time) {
+    if (now != instant.time) instant = {now, steps};
+    now = time;
+}
+
+void World::State::step() {
+    const Event event = queue.pop();
+    set_time(event.time);
+    activity.now = now;
+    ++steps;
+    cause = 0;
+    Host* const host = hosts[event.node].get();
+    if (host != nullptr && host->holds_back() && event.kind != EventKind::catch_up) [[unlikely]] {
+        host->waiting.push_back(event);
+        if (host->paused_by != 0) fired[host->paused_by - 1] = 1;
+    } else {
+        execute(event);
+    }
+    destroy_crashed();
+    activity.steps = steps;
+    activity.event = recorder.last();
+}
+
 void World::State::execute(const Event& event) {
     switch (event.kind) {
         case EventKind::deliver:
@@ -233,11 +254,6 @@ void World::State::execute(const Event& event) {
         case EventKind::retry:
             return retry_writes(event);
     }
-}
-
-bool World::State::must_wait(const Event& event) const {
-    if (event.kind == EventKind::catch_up || hosts[event.node] == nullptr) return false;
-    return hosts[event.node]->holds_back();
 }
 
 void World::State::deliver(const Event& event) {
@@ -269,7 +285,7 @@ void World::State::deliver(const Event& event) {
     free_packet(event.slot);
 }
 
-void World::State::end_sync(const Event& event) {
+[[gnu::flatten, gnu::noinline]] void World::State::end_sync(const Event& event) {
     const RunningSync sync = syncs[event.slot];
     syncs.give_back(event.slot);
     Host& host = *hosts[event.node];
@@ -290,7 +306,7 @@ void World::State::end_sync(const Event& event) {
                          has_failed ? SyncResult::failed : SyncResult::durable);
 }
 
-void World::State::fire_timer(const Event& event) {
+[[gnu::noinline]] void World::State::fire_timer(const Event& event) {
     Host& host = *hosts[event.node];
     Timer& timer = host.timer;
     if (event.stamp != timer.generation) return;
@@ -305,7 +321,7 @@ void World::State::fire_timer(const Event& event) {
     host.process->timer_fired();
 }
 
-void World::State::catch_up(const Event& event) {
+[[gnu::noinline]] void World::State::catch_up(const Event& event) {
     Host& host = *hosts[event.node];
     if (host.awaits_repair && host.is_repaired) return restart_if_repaired(host);
     if (host.is_paused || host.waiting.empty()) return;
@@ -315,7 +331,7 @@ void World::State::catch_up(const Event& event) {
     execute(first);
 }
 
-void World::State::call_actor(const Event& event) {
+[[gnu::noinline]] void World::State::call_actor(const Event& event) {
     const Call call = calls[event.slot];
     calls[event.slot].actor = nullptr;
     calls.give_back(event.slot);
@@ -324,7 +340,7 @@ void World::State::call_actor(const Event& event) {
     call.actor->act(call.what);
 }
 
-void World::State::undo_on_time(const Event& event) {
+[[gnu::noinline]] void World::State::undo_on_time(const Event& event) {
     const auto fault = active_faults.find(event.stamp);
     if (fault != active_faults.end() && fault->second.will_be_undone) undo(event.stamp);
 }
@@ -336,7 +352,7 @@ void World::State::free_packet(std::uint32_t slot) {
     packets.give_back(slot);
 }
 
-void World::State::drop(std::uint32_t slot, DropCause why) {
+[[gnu::noinline]] void World::State::drop(std::uint32_t slot, DropCause why) {
     const Packet& packet = packets[slot];
     if (packet.flow) return stall_write(slot, why);
     record_drop(packet.from, packet.to, packet.label, {packet.sent, why});

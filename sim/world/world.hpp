@@ -63,6 +63,15 @@ class Actor {
     virtual void act(std::uint64_t what) = 0;
 };
 
+// The bounds of a stretch of events that nobody needs to look between. By default, it is empty.
+struct Horizon {
+    Time time{};  // the stretch has no later event, and ends with the first one at this time
+    // It also ends once the world has this many steps, recorded events, or messages in flight.
+    std::uint64_t steps = UINT64_MAX;
+    Seq events = UINT64_MAX;
+    std::size_t messages = SIZE_MAX;
+};
+
 // One run of the simulation, on one thread. Only this class advances time.
 class World {
   public:
@@ -104,13 +113,20 @@ class World {
     // -- The event loop ---------------------------------------------------------------------------
     // Returns the time of the next event, or Time::never() if there is none.
     Time next_event() const;
-    // Executes the next event. REQUIRES: there is one. Throws CheckFailure if a CHECK fails, which
-    // the caller turns into a finding.
-    void step();
+    // Executes the next event, and then those within `horizon`, which an event may change.
+    // REQUIRES: there is one. Throws CheckFailure if a CHECK fails, which the caller turns into a
+    // finding.
+    void step(const Horizon& horizon = {});
     // Moves time forward to `t` without an event. REQUIRES: now() <= t <= next_event().
     void advance_to(Time t);
     std::uint64_t steps() const { return timeline_.steps; }  // the number of executed events
     std::size_t messages_in_flight() const;                  // includes copies and held messages
+    // The time from which the latest step or advance began, and steps() when that time began.
+    struct Instant {
+        Time time;
+        std::uint64_t steps_before = 0;
+    };
+    Instant instant() const;
     // Returns the event at which the message that was delivered last had been sent.
     Seq sending_of_delivery() const;
 

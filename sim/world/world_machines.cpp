@@ -110,9 +110,7 @@ bool World::has_stopped_cleanly(NodeId id) const {
 
 // Drops the events that waited for a paused machine when it crashes.
 void World::State::drop_waiting(Host& host) {
-    std::deque<Event> waiting;
-    waiting.swap(host.waiting);
-    for (const Event& event : waiting) {
+    for (const Event& event : std::exchange(host.waiting, {})) {
         if (event.kind == EventKind::deliver) drop(event.slot, DropCause::down);
         if (event.kind == EventKind::sync_done) syncs.give_back(event.slot);
     }

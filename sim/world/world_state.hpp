@@ -11,7 +11,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/activity.hpp"
 #include "sim/base/check_failure.hpp"
+#include "sim/base/fifo.hpp"
 #include "sim/disk/disk.hpp"
 #include "sim/faults/fault.hpp"
 #include "sim/interface/process.hpp"
@@ -67,12 +69,14 @@ struct PendingDamage {
     MachineFault fault;
 };
 
+struct Host;
+
 // Passes the calls of a process on to the world.
 class SimulatedMachine final : public Machine {
   public:
-    SimulatedMachine(World& world, NodeId id) : world_(world), id_(id) {}
+    SimulatedMachine(World& world, Host& host, NodeId id)
+        : Machine(id), world_(*world.state_), host_(host) {}
 
-    NodeId id() const override { return id_; }
     std::uint64_t incarnation() const override;
     LocalTime now() const override;
     void set_timer(LocalTime deadline) override;
@@ -98,17 +102,15 @@ class SimulatedMachine final : public Machine {
     bool is_disk_full() const override;
 
   private:
-    World& world_;
-    NodeId id_;
+    World::State& world_;
+    Host& host_;
 };
 
 struct OwnFiles;
 
 struct Host {
-    Host(SimulatedMachine new_machine, World::Program new_program, Disk new_disk)
-        : machine(std::move(new_machine)),
-          program(std::move(new_program)),
-          disk(std::move(new_disk)) {}
+    Host(World& world, NodeId id, World::Program new_program, Disk new_disk)
+        : machine(world, *this, id), program(std::move(new_program)), disk(std::move(new_disk)) {}
 
     SimulatedMachine machine;
     World::Program program;
@@ -124,7 +126,7 @@ struct Host {
     Ratio initial_drift;
     Disk disk;
     Timer timer;
-    std::deque<Event> waiting;  // events that came during a pause and are not processed yet
+    Fifo<Event> waiting;  // events that came during a pause and are not processed yet
     std::vector<PendingCrash> pending_crashes;
     std::vector<DiskFault> disk_faults;
     std::vector<ApplyDelay> apply_delays;
@@ -223,8 +225,9 @@ struct World::State : Timeline {
     State(World& its_world, const WorldSettings& its_settings);
 
     // -- Events (world.cpp) -----------------------------------------------------------------------
+    void set_time(Time time);
+    void step();
     void execute(const Event& event);
-    bool must_wait(const Event& event) const;
     void deliver(const Event& event);
     void end_sync(const Event& event);
     void fire_timer(const Event& event);
@@ -351,6 +354,8 @@ struct World::State : Timeline {
 
     World& world;
     WorldSettings settings;
+    Activity& activity = whitewater::activity();
+    Instant instant;
     EventQueue queue;
     Network network;
     Slab<Packet> packets;

@@ -4,7 +4,9 @@
 # Optimizing again at link time would make runs about 7% faster. But it would add an eighth to the
 # demo's build, and half a minute to each build after a change.
 
-# Each event passes through these groups, and each operation of a history.
+# Each event passes through these groups, and each operation of a history. Without a profile, GCC
+# inlines the wrong calls there. So the functions that most events reach are `gnu::flatten`, which
+# inlines all that they call, and their rare callees are `gnu::noinline`.
 set(whitewater_hot_groups sim sim_trace algorithm raft_checks kv kv_linearizability tools_importers)
 
 # The other groups get -O1 without its costly passes, and inline only tiny functions. That compiles
@@ -31,7 +33,8 @@ function(whitewater_optimization_of group options)
     set(chosen -O2 -fno-tree-slp-vectorize)
     # These passes gain nothing here, or only make the code smaller.
     set(for_gcc -fno-gcse -fno-rerun-cse-after-loop -fno-schedule-insns2
-      -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf)
+      -fno-crossjumping -fno-tree-tail-merge -fno-code-hoisting -fno-ipa-icf
+      -fno-devirtualize-speculatively -fno-plt)
   else()
     set(chosen -O1)
     set(for_gcc ${whitewater_light_passes} ${whitewater_light_inlining})

@@ -61,16 +61,14 @@ std::vector<DiskFault>::iterator fault_for(Host& host, FileNumber file,
 // Returns the machine's files, which the first call creates, and its active disk faults as bits.
 // The library makes real file calls, so its adapter must know beforehand which of them to fail.
 OwnDisk SimulatedMachine::own_disk() {
-    World::State& state = *world_.state_;
-    Host& host = state.host(id_);
-    if (!host.files) {
+    if (!host_.files) {
         using enum FileSystemRecord::Model;
-        host.files = std::make_shared<OwnFiles>(
-            OwnFiles{FileSystemRecord(state.settings.disk.is_posix ? posix : journal)});
+        host_.files = std::make_shared<OwnFiles>(
+            OwnFiles{FileSystemRecord(world_.settings.disk.is_posix ? posix : journal)});
     }
     OwnDisk disk{
-        &host.files->record.files(), 0, &host.files->memo, {}, host.damage, host.files->cuts};
-    for (const DiskFault& active : host.disk_faults) {
+        &host_.files->record.files(), 0, &host_.files->memo, {}, host_.damage, host_.files->cuts};
+    for (const DiskFault& active : host_.disk_faults) {
         auto error = static_cast<std::uint32_t>(file_error_of(active.fault));
         const auto* fails = std::get_if<DiskFails>(&active.fault);
         constexpr unsigned shift_of_read_count = 16;  // see OwnDisk::errors
@@ -146,7 +144,7 @@ void World::State::begin_file_sync(Host& host, const FileChange& change, Seq beg
 
 // Makes the changes that the sync covers durable, unless a fault lets it fail, and tells the
 // server.
-void World::State::end_file_sync(Host& host, const RunningSync& sync) {
+[[gnu::noinline]] void World::State::end_file_sync(Host& host, const RunningSync& sync) {
     // A sync without a ticket has nobody who waits for its result. It fails only if the adapter has
     // already reported an error.
     const bool has_failed = sync.own.error != FileError::none ||

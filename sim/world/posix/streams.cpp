@@ -57,7 +57,7 @@ void World::State::stall_write(std::uint32_t slot, DropCause why) {
 
 // Returns true if an arriving write may be delivered now, as TCP would: its stream is intact, and
 // all earlier writes have arrived. An early write waits, and is queued again when its turn comes.
-bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
+[[gnu::noinline]] bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
     Flow& flow = *packets[slot].flow;
     const std::uint64_t wanted_incarnation = flow.label.incarnation;  // 0: any
     const bool has_restarted =
@@ -86,7 +86,7 @@ bool World::State::admit_write(const Host& receiver, std::uint32_t slot) {
 
 // Sends a stream's lost writes again, as TCP would, or waits for the next retry while the link or
 // the receiver is down. After a reset or a timeout, it fails the stream, and tells the sender.
-void World::State::retry_writes(const Event& event) {
+[[gnu::noinline]] void World::State::retry_writes(const Event& event) {
     // Copy the pointer, because fail_stream() may release all other owners of the stream.
     const std::shared_ptr<Flow> flow = packets[event.slot].flow;
     const NodeId from = packets[event.slot].from, to = packets[event.slot].to;

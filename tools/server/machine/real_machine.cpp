@@ -13,8 +13,8 @@ namespace whitewater::server {
 using sim::Kind;
 
 RealMachine::RealMachine(const Host& host, NodeId id, Halted halted)
-    : host_(host),
-      id_(id),
+    : Machine(id),
+      host_(host),
       halted_(std::move(halted)),
       timer_(host.loop, [this] { fire_timer(); }) {}
 
@@ -23,7 +23,7 @@ RealMachine::RealMachine(const Host& host, NodeId id, Halted halted)
 template <class Act>
 void RealMachine::wake(sim::Seq cause, sim::Record event, Act act) {
     if (!is_up_) return;
-    event.node = id_;
+    event.node = id();
     host_.tracer.begin(cause, event);
     act();
     host_.tracer.flush();
@@ -35,7 +35,7 @@ void RealMachine::boot(std::unique_ptr<sim::Process> process, std::unique_ptr<Di
     unsynced_.clear();
     is_up_ = true;
     ++incarnation_;
-    if (is_client(id_)) return process_->start();
+    if (is_client(id())) return process_->start();
     wake(0, {.kind = Kind::boot}, [this] { process_->start(); });
 }
 
@@ -72,7 +72,7 @@ sim::Seq RealMachine::send(NodeId to, const sim::MessageLabel& label, ByteView b
                                  "");
     if (is_up_ && label.content != nullptr)
         host_.tracer.timeline().recorder.annotate(label.content->view());
-    if (is_up_) host_.send({id_, to, host_.tracer.message_id(sent)}, bytes);
+    if (is_up_) host_.send({id(), to, host_.tracer.message_id(sent)}, bytes);
     return sent;
 }
 
@@ -129,7 +129,7 @@ void RealMachine::halt() {
 
 sim::Seq RealMachine::record(sim::Record record, std::string_view text) {
     if (!is_up_) return 0;
-    record.node = id_;
+    record.node = id();
     return host_.tracer.timeline().record(std::move(record), text);
 }
 

@@ -61,7 +61,6 @@ class RealMachine final : public sim::Machine {
     void call(const std::function<void()>& act);
     const Disk* disk() const { return disk_.get(); }  // null while it is halted
 
-    NodeId id() const override { return id_; }
     std::uint64_t incarnation() const override { return incarnation_; }
     LocalTime now() const override { return steady_now(); }
     void set_timer(LocalTime deadline) override;
@@ -83,7 +82,6 @@ class RealMachine final : public sim::Machine {
     void fire_timer();
 
     const Host& host_;
-    NodeId id_;
     Halted halted_;
     std::uint64_t incarnation_ = 0;
     bool is_up_ = false;
