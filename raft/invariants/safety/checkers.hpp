@@ -120,13 +120,13 @@ class Checkers {
 
     void count_comparison(Check check) { ++comparisons_[static_cast<std::size_t>(check)]; }
     // Reports a violation of `check` to the judge. Calls `describe` for the details only if they
-    // will be kept.
+    // will be kept. As `cold` functions, these keep the sentences out of the checks' own code.
     template <class Describe>
     void report(Check check, Describe describe) {
         report_with(check, {}, describe);
     }
     template <class Describe>
-    void report_with(Check check, Facts facts, Describe describe) {
+    [[gnu::cold, gnu::noinline]] void report_with(Check check, Facts facts, Describe describe) {
         const std::optional<Excuse> excuse = ledger_.excuse_for(check, facts);
         if (!excuse) return;
         report(check, *excuse, [&] {

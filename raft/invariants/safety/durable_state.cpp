@@ -6,7 +6,7 @@
 namespace whitewater::raft {
 
 void DurableState::appended(EntryId entry) {
-    if (head_ < changes_.size()) {
+    if (!changes_.empty()) {
         Change& newest = changes_.back();
         if (newest.kind == Change::Kind::append && newest.term == entry.term) {
             newest.index = entry.index;
@@ -21,14 +21,11 @@ void DurableState::truncated(Index from) {
 }
 
 void DurableState::persisted(Token token) {
-    std::size_t end = head_;  // one past the last write that is now durable
-    for (std::size_t i = head_; i < changes_.size(); ++i) {
-        if (changes_[i].kind != Change::Kind::write) continue;
-        if (changes_[i].token > token) break;
-        end = i + 1;
-    }
-    for (; head_ < end; ++head_) apply(changes_[head_]);
-    drop_applied_changes();
+    std::size_t count = 0;  // up to the last write that is now durable
+    for (std::size_t i = 0; i < changes_.size() && changes_[i].token <= token; ++i)
+        if (changes_[i].kind == Change::Kind::write) count = i + 1;
+    for (const Change& change : changes_.subspan(0, count)) apply(change);
+    changes_.pop_front(count);
 }
 
 void DurableState::apply(const Change& change) {
@@ -62,7 +59,7 @@ void DurableState::count_in_its_term(EntryId entry) {
     auto after = reached_.end();
     while (after != reached_.begin() && (after - 1)->term > entry.term) --after;
     if (after != reached_.begin() && (after - 1)->term == entry.term)
-        *(after - 1) = std::max(*(after - 1), entry);
+        (after - 1)->index = std::max((after - 1)->index, entry.index);
     else
         reached_.insert(after, entry);
 }
@@ -73,21 +70,8 @@ bool DurableState::had_in_its_term(EntryId entry) const {
     return false;
 }
 
-// Moves the rest of the queue only if at least as many changes are dropped, so that the cost per
-// change stays constant.
-void DurableState::drop_applied_changes() {
-    if (head_ == changes_.size()) {
-        changes_.clear();
-        head_ = 0;
-    } else if (head_ >= 64 && head_ * 2 >= changes_.size()) {
-        changes_.erase(changes_.begin(), changes_.begin() + static_cast<std::ptrdiff_t>(head_));
-        head_ = 0;
-    }
-}
-
 void DurableState::recovered(Term term, NodeId vote) {
     changes_.clear();
-    head_ = 0;
     recovered_snapshot({});
     term_ = term;
     vote_ = vote;
@@ -120,10 +104,8 @@ Index DurableState::last_in(Term term) const {
 
 Index DurableState::last_safe_from_crash() const {
     Index safe = last();
-    for (std::size_t i = head_; i < changes_.size(); ++i) {
-        if (changes_[i].kind == Change::Kind::truncate)
-            safe = std::min(safe, previous(changes_[i].index));
-    }
+    for (const Change& change : changes_)
+        if (change.kind == Change::Kind::truncate) safe = std::min(safe, previous(change.index));
     return safe;
 }
 

@@ -7,6 +7,7 @@
 
 #include "raft/interface/types.hpp"
 #include "raft/invariants/safety/term_runs.hpp"
+#include "sim/base/fifo.hpp"
 
 namespace whitewater::raft {
 
@@ -27,12 +28,7 @@ class DurableState {
         Index last;
     };
     void persisting(const Write& write) {
-        Change& change = changes_.emplace_back();
-        change.kind = Change::Kind::write;
-        change.index = write.last;
-        change.term = write.term;
-        change.vote = write.vote;
-        change.token = write.token;
+        changes_.push_back({Change::Kind::write, write.last, write.term, write.vote, write.token});
     }
     // The write with this token and all earlier ones are durable.
     void persisted(Token token);
@@ -83,7 +79,6 @@ class DurableState {
     };
     void apply(const Change& change);
     void note_last_entry();
-    void drop_applied_changes();
 
     Term term_;
     NodeId vote_;
@@ -95,8 +90,7 @@ class DurableState {
     Index last_on_entering_;
     std::vector<EntryId> reached_;  // for each durable term, the last entry of that term, if any
 
-    std::vector<Change> changes_;  // a queue; those before head_ have been applied
-    std::size_t head_ = 0;
+    Fifo<Change> changes_;
 };
 
 }  // namespace whitewater::raft

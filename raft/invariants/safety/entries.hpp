@@ -20,7 +20,7 @@ class IndexTable {
     }
     // Returns the slot of `index` and grows the table if necessary. REQUIRES: index >= first().
     T& grow_to(Index index) {
-        if (index.value - base_ >= slots_.size()) slots_.resize(index.value - base_ + 1);
+        while (index.value - base_ >= slots_.size()) slots_.emplace_back();
         return slots_[index.value - base_];
     }
     // Returns the first index that isn't forgotten.

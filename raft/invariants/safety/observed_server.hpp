@@ -177,6 +177,10 @@ struct ObservedServer {
         return vote_sent.term == t && vote_sent.candidate != nobody;
     }
 
+    bool owes_entries() const {
+        return owed_to_leader.entry.index != Index{} || owed_as_committed.entry.index != Index{};
+    }
+
     bool leads_in(Term t) const { return role == Role::leader && term == t; }
 
     // Returns the votes that were sent to it in that term. The reference lasts until the next call.

@@ -7,7 +7,7 @@
 
 namespace whitewater::raft {
 
-void TermRuns::add_run(Term term) {
+[[gnu::noinline]] void TermRuns::add_run(Term term) {
     const Index first = next(last_);
     if (size_ == runs_.size() || runs_[size_].first != first || runs_[size_].term != term) {
         const std::uint64_t before = size_ == 0 ? 0 : runs_[size_ - 1].hash;
@@ -83,7 +83,7 @@ TermRuns TermRuns::tail(Index base) const {
     return copy;
 }
 
-std::size_t TermRuns::earlier_run_of(Index index) const {
+[[gnu::noinline]] std::size_t TermRuns::earlier_run_of(Index index) const {
     const std::size_t second = size_ - 2;
     if (runs_[second].first <= index) return second;
     const auto end = runs_.begin() + static_cast<std::ptrdiff_t>(second);

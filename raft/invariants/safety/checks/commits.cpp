@@ -10,7 +10,8 @@ namespace whitewater::raft {
 // The committed log grows by what a leader commits, even wrongly, because clients will rely on it.
 // Another server's claim is added only if the entry is committed in fact. If some server doesn't
 // report its role, log, or commit index, nobody can say what the committed log is.
-void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::commit_advanced(ObservedServer& s,
+                                                               const Observation& o) {
     monotonic_commit(s, o.entry.index);
     s.commit = o.entry.index;
     if (o.entry.term == Term{} && o.entry.index <= s.snapshot) return;  // it has lost the term
@@ -31,7 +32,7 @@ void Checkers::commit_advanced(ObservedServer& s, const Observation& o) {
     if (agrees) extend_committed(s, o.entry, s.term);
 }
 
-void Checkers::extend_committed(const ObservedServer& s, EntryId entry, Term in) {
+[[gnu::noinline]] void Checkers::extend_committed(const ObservedServer& s, EntryId entry, Term in) {
     leader_completeness_at_commit(s, entry, in);
     exclusive_lease_at_commit(s, in);
     committed_.extend_from(s.log, entry.index);
@@ -207,7 +208,8 @@ NodeSet voters_in_any(const std::vector<ConfigurationEntry>& configurations) {
 // If disks or members are unknown, this takes the server's word.
 //
 // The commits of a leader that counts a majority never get here, so the cost doesn't matter.
-std::optional<Term> Checkers::term_of_commit(const ObservedServer& s, EntryId entry) const {
+[[gnu::noinline]] std::optional<Term> Checkers::term_of_commit(const ObservedServer& s,
+                                                               EntryId entry) const {
     const bool continues_committed_log = entry.index > committed_.last().index &&
                                          s.log.holds(entry) && s.log.holds(committed_.last());
     if (!continues_committed_log) return std::nullopt;
@@ -265,7 +267,7 @@ std::vector<ConfigurationEntry> Checkers::configurations_without(EntryId entry) 
     return in_use;
 }
 
-NodeSet Checkers::holders_of(EntryId entry) const {
+[[gnu::noinline]] NodeSet Checkers::holders_of(EntryId entry) const {
     NodeSet holders;
     for (const NodeId id : NodeSet::first(max_nodes))
         if (servers_[id.value].log.holds(entry) || servers_[id.value].disk.holds(entry))
@@ -281,7 +283,7 @@ bool Checkers::is_committed(const ObservedServer& s, EntryId entry) const {
     return has_majority || term_of_commit(s, entry).has_value();
 }
 
-Facts Checkers::facts_of_commit(const ObservedServer& s, EntryId entry) {
+[[gnu::noinline]] Facts Checkers::facts_of_commit(const ObservedServer& s, EntryId entry) {
     discover_committed_changes(s, entry);
     if (!term_of_commit(s, entry)) return {};
     return {{FindingFact::committed},

@@ -47,7 +47,7 @@ const Configuration& Checkers::counted_by(const ObservedServer& s) const {
 }
 
 // A server may switch to its latest configuration and use it before it says so.
-bool Checkers::is_majority_for(const ObservedServer& s, NodeSet nodes) const {
+[[gnu::noinline]] bool Checkers::is_majority_for(const ObservedServer& s, NodeSet nodes) const {
     return is_majority(nodes, counted_by(s)) || is_majority(nodes, configuration_of(s));
 }
 
@@ -194,7 +194,7 @@ bool Checkers::uses_removed_configuration(const ObservedServer& s) const {
 // §4.1: "each server always uses the latest configuration found in its log". That includes going
 // back after a truncation, and reading it from a snapshot. It matters when the server counts votes.
 // quorum_recount judges how it counts copies. Cost: one comparison for each write and vote.
-void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
+[[gnu::noinline]] void Checkers::latest_configuration(const ObservedServer& s, Facts facts) {
     if (configurations_.size() == 1) return;
     count_comparison(Check::latest_configuration);
     const Configuration& latest = configuration_of(s);
@@ -290,7 +290,7 @@ const ConfigurationEntry* Checkers::unapplied_change(const ObservedServer& s) co
 // applies is already one behind its log. If it also stands while a committed change waits, it can
 // be two behind, and win with a majority that shares no server with the present one.
 // Cost: two lookups for each election.
-void Checkers::committed_configuration_at_election(const ObservedServer& s) {
+[[gnu::noinline]] void Checkers::committed_configuration_at_election(const ObservedServer& s) {
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry& latest = configuration_at(s.log, s.log.last().index);
     const NodeSet voters = s.configuration.voters() | latest.configuration.voters();
@@ -323,7 +323,8 @@ void Checkers::committed_configuration_at_election(const ObservedServer& s) {
 // Checks that a leader has applied the last committed change of members before it appends the next.
 // Otherwise, it still counts the voters from two changes ago, while its followers may soon use the
 // newest ones, and their majorities need not overlap. Cost: one lookup for each change.
-void Checkers::committed_configuration_at_change(const ObservedServer& s, EntryId entry) {
+[[gnu::noinline]] void Checkers::committed_configuration_at_change(const ObservedServer& s,
+                                                                   EntryId entry) {
     count_comparison(Check::committed_configuration);
     const ConfigurationEntry* waiting = unapplied_change(s);
     if (waiting == nullptr) return;

@@ -184,7 +184,7 @@ std::string Checkers::remaining_copies(EntryId entry) const {
                               : fmt::format(" It is on disk only at {}.", list_of(holders));
 }
 
-NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {
+[[gnu::flatten]] NodeSet Checkers::durable_holders(EntryId entry, NodeSet among) const {
     NodeSet holders;
     for (NodeId voter : among) {
         if (servers_[voter.value].disk.holds(entry)) holders.insert(voter);

@@ -201,7 +201,7 @@ bool Checkers::may_have_sent_vote(const ObservedServer& s, Term term) {
     return !findings().has({Evidence::votes_sent}) && s.repeated_in != term;
 }
 
-bool Checkers::is_for_winner(CastVote vote) const {
+[[gnu::noinline]] bool Checkers::is_for_winner(CastVote vote) const {
     const Election* election = election_in(vote.term);
     return election != nullptr && election->leader == vote.candidate;
 }
@@ -319,7 +319,7 @@ bool Checkers::has_own_vote(const ObservedServer& s, Term term) const {
 // Stops tracking the server's elections once its disk has its own vote, or a later term. There is
 // one exception: n1 wins term 3, crashes, restarts, and leads term 3 again. Its old vote is still
 // on its disk, but can't count for this second election.
-void Checkers::prove_election(ObservedServer& s) {
+[[gnu::noinline]] void Checkers::prove_election(ObservedServer& s) {
     std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
         if (unproven.leader != s.self) return false;
         if (s.disk.term() > unproven.term) return true;
@@ -329,7 +329,7 @@ void Checkers::prove_election(ObservedServer& s) {
     });
 }
 
-void Checkers::heard_from_leader(Term term, NodeId listener) {
+[[gnu::noinline]] void Checkers::heard_from_leader(Term term, NodeId listener) {
     std::erase_if(unproven_, [&](const UnprovenLeader& unproven) {
         if (unproven.term != term || unproven.leader == listener) return false;
         quorum_recount_of_own_vote(unproven, listener);

@@ -34,7 +34,7 @@ void owe(OwedEntry& owed, const ObservedServer& s, std::pair<Index, Index> range
 
 // If the log already has an entry at this index, the server overwrote it without reporting
 // `truncated`.
-void Checkers::appended(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::appended(ObservedServer& s, const Observation& o) {
     if (s.is_recovering) return recovered_entry(s, o);
     leader_append_only(s, o.entry.index);
     if (o.entry.index <= s.log.last().index) remove_from(s, o.entry.index);
@@ -57,7 +57,7 @@ void Checkers::truncated(ObservedServer& s, Index from) {
     if (from <= s.log.last().index) remove_from(s, from);
 }
 
-void Checkers::remove_from(ObservedServer& s, Index from) {
+[[gnu::noinline]] void Checkers::remove_from(ObservedServer& s, Index from) {
     removes_only_conflicts(s, from);
     keeps_committed(s, from);
     s.promised = std::min(s.promised, std::max({previous(from), s.owed_to_leader.entry.index,
@@ -110,7 +110,8 @@ std::string Checkers::leadership_of(const ObservedServer& s) const {
 // n2 is in term 1, gets the entries of n3 for term 2, and saves them before it enters that term. So
 // its entries conflict with the sender's. If a later leader lacks one, it can never be committed in
 // term 1. The same holds if one batch also brings term 3, whose leader has that entry again.
-bool Checkers::is_lacked_by_later_leader(const ObservedServer& s, EntryId entry) const {
+[[gnu::noinline]] bool Checkers::is_lacked_by_later_leader(const ObservedServer& s,
+                                                           EntryId entry) const {
     const Term before = std::min(s.term, s.written_term);
     for (auto e = elections_.rbegin(); e != elections_.rend() && e->term > before; ++e)
         if (leaders_entry(e->term, entry.index) != entry) return true;
@@ -249,7 +250,7 @@ void Checkers::keeps_committed(ObservedServer& s, Index from) {
 
 // The hazard of both checks above: a write takes a promised entry from the disk. Even if the next
 // write puts it back, a crash can fall between the two. Cost: two comparisons.
-void Checkers::keeps_promised_entries(ObservedServer& s) {
+[[gnu::noinline]] void Checkers::keeps_promised_entries(ObservedServer& s) {
     const OwedEntry matching = std::exchange(s.owed_to_leader, {});
     const OwedEntry committed = std::exchange(s.owed_as_committed, {});
     const std::uint64_t write = std::exchange(event_, matching.event);  // the removal is to blame

@@ -34,7 +34,7 @@ void Checkers::sent_with_pre_vote(ObservedServer& s, const SentMessage& m) {
 
 // A TimeoutNow outlasts a term that the server has merely adopted, because that message itself may
 // bring the term.
-void Checkers::enters_term(ObservedServer& s, Term term) {
+[[gnu::noinline]] void Checkers::enters_term(ObservedServer& s, Term term) {
     if (term > highest_term_) {
         pre_vote_first(s, term);
         highest_term_ = term;

@@ -38,7 +38,7 @@ void Checkers::vote_sent(ObservedServer& s, const Observation& o) {
 }
 
 // Adds the acknowledgement to those that its leader may count, if that has led no later term.
-void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::ack_sent(ObservedServer& s, const Observation& o) {
     if (o.entry.index > Index{}) has_acked_entry_ = true;
     // n2 fetches after its entry 7 of term 2, but the leader has another one. That promises
     // nothing, even if n2 has the leader's entry in memory by the time that the fetch leaves. If
@@ -76,7 +76,7 @@ EntryId Checkers::leaders_entry(Term term, Index index) const {
 
 // Checks only the first request of each term, whether it asks for votes or comes from the leader.
 // If a request for votes came too early, the leader's first one is checked, too.
-void Checkers::sent(const SentMessage& m) {
+[[gnu::flatten, gnu::noinline]] void Checkers::sent(const SentMessage& m) {
     const bool is_from_leader =
         m.kind == MessageKind::append_entries || m.kind == MessageKind::install_snapshot;
     ObservedServer& s = server(m.from);
@@ -98,7 +98,8 @@ void Checkers::sent(const SentMessage& m) {
     if (is_from_leader && !unproven_.empty()) heard_from_leader(m.term, m.to);
 }
 
-void Checkers::match_advanced(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::match_advanced(ObservedServer& s,
+                                                              const Observation& o) {
     if (!is_node(o.peer)) return;
     monotonic_match(s, o.peer, o.entry.index);
     match_is_acknowledged(s, o.peer, o.entry.index);
@@ -174,7 +175,7 @@ bool Checkers::persisted_before_sent_of_ack(const ObservedServer& s, const Obser
 }
 
 // Says what became of the entries if the disk has a later term than their acknowledgement.
-Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) {
+[[gnu::noinline]] Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o) {
     if (s.disk.term() <= o.term) return {};
     const EntryId entry = leaders_entry(o.term, o.entry.index);
     const auto lacks_it = [&](const Election& e) {
@@ -205,8 +206,8 @@ Facts Checkers::facts_of_late_ack(const ObservedServer& s, const Observation& o)
 // leader may write its entries while it sends them (§10.2.1). Pre-votes, refusals, and timeout_now
 // promise nothing. Returns false if the next request can show something new.
 // Cost: one comparison for each term of a server.
-bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
-                                                const SentMessage& request) {
+[[gnu::noinline]] bool Checkers::persisted_before_sent_of_request(const ObservedServer& s,
+                                                                  const SentMessage& request) {
     count_comparison(Check::persisted_before_sent);
     if (s.disk.term() >= request.term) return true;
     const bool is_for_votes = request.kind == MessageKind::request_vote;

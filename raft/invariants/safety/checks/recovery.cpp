@@ -7,16 +7,16 @@
 
 namespace whitewater::raft {
 
-void Checkers::persisting(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::persisting(ObservedServer& s, const Observation& o) {
     monotonic_term_on_disk(s, o.term);
-    keeps_promised_entries(s);
+    if (s.owes_entries()) keeps_promised_entries(s);
     keeps_saved_vote(s, {o.term, o.peer});
     s.written_term = o.term;
     s.written_vote = o.peer;
     s.disk.persisting({o.token, o.term, o.peer, o.entry.index});
 }
 
-void Checkers::persisted(ObservedServer& s, Token token) {
+[[gnu::flatten, gnu::noinline]] void Checkers::persisted(ObservedServer& s, Token token) {
     latest_configuration(s, FindingFact::config_only_lags);
     s.disk.persisted(token);
     s.certain_term.reset();
@@ -80,7 +80,7 @@ void Checkers::recovered(ObservedServer& s, const Observation& o) {
 // Takes in an entry that was read from the disk and so is durable. The log may start later than at
 // index 1, but only if all entries before its start were pruned: every server has those in a
 // snapshot.
-void Checkers::recovered_entry(ObservedServer& s, const Observation& o) {
+[[gnu::noinline]] void Checkers::recovered_entry(ObservedServer& s, const Observation& o) {
     if (s.log.last().index == Index{} && o.entry.index <= first_kept_) {
         s.applied = s.commit = previous(o.entry.index);
         s.log.restart(s.commit);

@@ -4,7 +4,7 @@
 
 namespace whitewater::raft {
 
-void Checkers::applied(ObservedServer& s, const Observation& o) {
+[[gnu::flatten, gnu::noinline]] void Checkers::applied(ObservedServer& s, const Observation& o) {
     if (!has({Evidence::states})) return;
     discover_commit(s, o.entry);
     state_machine_safety_of_order(s, o.entry.index, {});
