@@ -1,4 +1,4 @@
-// Keeps the held messages in a heap, and links those that can make each other redundant.
+// Keeps the held messages in order, and links those that can make each other redundant.
 #include "kv/replica/held_messages.hpp"
 
 #include <algorithm>
@@ -9,7 +9,7 @@ void HeldMessages::hold(const raft::Outgoing& message, ByteView bytes) {
     const std::uint32_t slot = held_.take();
     Held& held = held_[slot];
     held.message = message;
-    held.bytes.assign(bytes.begin(), bytes.end());
+    overwrite(held.bytes, bytes);
     held.earlier = held.later = none;
     if (message.is_cumulative) {
         std::uint32_t& last = last_cumulative_[message.to.value];
@@ -18,23 +18,19 @@ void HeldMessages::hold(const raft::Outgoing& message, ByteView bytes) {
         last = slot;
     }
     waits_.push_back({message.after, ++count_, slot});
-    std::push_heap(waits_.begin(), waits_.end(), is_later);
+    for (Wait* last = &waits_.back(); last != waits_.begin() && message.after < last[-1].after;
+         --last)
+        std::swap(*last, last[-1]);
 }
 
-bool HeldMessages::is_later(const Wait& a, const Wait& b) {
-    return a.after != b.after ? a.after > b.after : a.number > b.number;
-}
-
-// Moves the messages that may leave now to `due_`, in the order in which they came.
-void HeldMessages::collect_due(raft::Token durable) {
-    due_.clear();
-    while (!waits_.empty() && waits_.front().after <= durable) {
-        due_.push_back(waits_.front());
-        std::pop_heap(waits_.begin(), waits_.end(), is_later);
-        waits_.pop_back();
-    }
-    std::sort(due_.begin(), due_.end(),
-              [](const Wait& a, const Wait& b) { return a.number < b.number; });
+// Returns the first waits, whose messages may leave now, in the order in which they came.
+[[gnu::noinline]] std::span<const HeldMessages::Wait> HeldMessages::sort_due(raft::Token durable) {
+    const auto is_earlier = [](const Wait& a, const Wait& b) { return a.number < b.number; };
+    Wait* end = waits_.begin();
+    while (end != waits_.end() && end->after <= durable) ++end;
+    if (!std::is_sorted(waits_.begin(), end, is_earlier))
+        std::sort(waits_.begin(), end, is_earlier);
+    return {waits_.begin(), end};
 }
 
 // Returns true if the next message of the same kind to the same receiver may leave, too. A server's

@@ -3,16 +3,17 @@
 
 #include <array>
 #include <cstdint>
-#include <vector>
+#include <span>
 
 #include "raft/interface/consensus.hpp"
 #include "sim/base/bytes.hpp"
+#include "sim/base/fifo.hpp"
 #include "sim/base/ids.hpp"
 #include "sim/world/slab.hpp"
 
 namespace whitewater::kv {
 
-// Holds any number of messages. Each one costs O(log n), whatever the order of their tokens is.
+// Holds any number of messages. They nearly always come in the order of their tokens.
 class HeldMessages {
   public:
     HeldMessages() { last_cumulative_.fill(none); }
@@ -26,13 +27,14 @@ class HeldMessages {
     template <class Send>
     void release(raft::Token durable, Send send) {
         if (waits_.empty() || waits_.front().after > durable) return;
-        collect_due(durable);
-        for (const Wait& wait : due_) {
+        const std::span<const Wait> due = sort_due(durable);
+        for (const Wait& wait : due) {
             const bool is_needed = !is_superseded(held_[wait.slot], durable);
             unlink(held_[wait.slot]);
             if (is_needed) send(held_[wait.slot].message, ByteView(held_[wait.slot].bytes));
             held_.give_back(wait.slot);
         }
+        waits_.pop_front(due.size());
     }
 
   private:
@@ -51,14 +53,12 @@ class HeldMessages {
         std::uint32_t slot = 0;
     };
 
-    static bool is_later(const Wait& a, const Wait& b);
-    void collect_due(raft::Token durable);
+    std::span<const Wait> sort_due(raft::Token durable);
     bool is_superseded(const Held& held, raft::Token durable) const;
     void unlink(const Held& held);
 
     sim::Slab<Held> held_;
-    std::vector<Wait> waits_;  // a heap with the earliest token at its front
-    std::vector<Wait> due_;    // the messages to release now
+    Fifo<Wait> waits_;                                            // by token, and then by number
     std::array<std::uint32_t, max_addresses> last_cumulative_{};  // by receiver
     std::uint64_t count_ = 0;
 };

@@ -29,7 +29,7 @@ MessageOutcome outcome_of(ReplyStatus status) {
 
 // Replaces `details` with the fields that a trace records for this kind of message, so that
 // explanations can quote them. They stay empty if the Raft doesn't report its messages' contents.
-void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
+[[gnu::noinline]] void fill_details(const raft::Outgoing& message, sim::DetailList& details) {
     using enum TraceDetail;
     details.clear();
     if (!message.content) return;

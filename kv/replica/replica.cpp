@@ -39,13 +39,13 @@ void Replica::start() {
     raft::DiskImage image = raft::image_of(files);
     image.sector = settings_.sector;
     consensus_->start(machine_.now(), image, effects_);
-    if (const ByteView bytes = effects_.view(effects_.farewell); !bytes.empty())
+    if (const ByteView bytes = effects_.view(effects_.rare().farewell); !bytes.empty())
         machine_.set_farewell(static_cast<std::uint8_t>(raft::MessageKind::other), bytes);
     if (effects_.log_end) machine_.truncate(log_file, *effects_.log_end);
     execute_effects();
 }
 
-void Replica::receive(NodeId from, ByteView bytes) {
+[[gnu::flatten]] void Replica::receive(NodeId from, ByteView bytes) {
     if (!is_client(from)) {
         listener_.on_received(machine_.id(), from);
         return step(raft::Packet{from, bytes});
@@ -61,7 +61,7 @@ void Replica::timer_fired() {
 void Replica::synced(std::uint8_t file, sim::Ticket ticket, sim::SyncResult result) {
     const WriteError error = std::exchange(write_error_, WriteError::none);
     const bool has_failed = result == sim::SyncResult::failed || error != WriteError::none;
-    if (has_failed && effects_.survives_disk_errors) held_ = HeldMessages();
+    if (has_failed && effects_.rare().survives_disk_errors) held_ = HeldMessages();
     step(raft::Synced{raft::Token{ticket}, static_cast<raft::FileId>(file),
                       has_failed ? raft::SyncOutcome::failed : raft::SyncOutcome::durable,
                       error == WriteError::disk_full});
@@ -86,30 +86,23 @@ void Replica::step(const raft::Input& input) {
     execute_effects();
 }
 
-void Replica::execute_effects() {
-    execute_portion();
-    while (effects_.has_more && !machine_.is_dying()) {
-        consensus_->resume(effects_);
+[[gnu::flatten, gnu::noinline]] void Replica::execute_effects() {
+    for (;; consensus_->resume(effects_)) {
         execute_portion();
+        if (!effects_.rare().has_more || machine_.is_dying()) break;
     }
     if (effects_.wants_snapshot && applied_ > snapshot_ && !machine_.is_dying()) take_snapshot();
 }
 
 // Executes the effects in the order that Effects prescribes.
 void Replica::execute_portion() {
-    if (!effects_.notes.empty() || !notes_.empty()) record_notes();
+    if (effects_.has_rare() || !notes_.empty()) record_notes();
     bool takes_snapshot = false;
     for (const raft::Observation& seen : effects_.observations) {
         listener_.on_observation(seen);
-        takes_snapshot = takes_snapshot || seen.kind == raft::ObservationKind::snapshot_taken;
+        takes_snapshot |= seen.kind == raft::ObservationKind::snapshot_taken;
     }
-    for (const raft::Stall& stall : effects_.stalls) {
-        listener_.on_stall(machine_.id(), stall.duration);
-        if (const ByteView place = effects_.view(stall.place); !place.empty())
-            machine_.remark(as_text(place));
-        machine_.stall(stall.duration);
-    }
-    for (const raft::Notice& notice : effects_.notices) listener_.on_notice(notice);
+    if (effects_.has_rare()) report_stalls_and_notices();
     listener_.on_election_due(machine_.id(), effects_.election_due);
     if (effects_.halted) return machine_.halt();
     if (takes_snapshot && machine_.reboots_for(StateMachineCall::snapshot)) return;
@@ -117,6 +110,30 @@ void Replica::execute_portion() {
         lease_end_ = effects_.lease_end;
         listener_.on_lease(machine_.id(), lease_end_);
     }
+    write_files();
+    transmit();
+    if (effects_.has_rare()) report_placed();
+    if (effects_.restore && machine_.reboots_for(StateMachineCall::restore)) return;
+    if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
+    if (applied_ < effects_.committed || late_) apply_committed();
+    if (effects_.has_rare()) settle_as_told();
+    if (!effects_.reads.empty()) take_read_answers();
+    if (!confirmed_.empty()) serve_reads();
+    machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
+    if (effects_.has_rare()) report_membership();
+}
+
+[[gnu::noinline]] void Replica::report_stalls_and_notices() {
+    for (const raft::Stall& stall : effects_.rare().stalls) {
+        listener_.on_stall(machine_.id(), stall.duration);
+        if (const ByteView place = effects_.view(stall.place); !place.empty())
+            machine_.remark(as_text(place));
+        machine_.stall(stall.duration);
+    }
+    for (const raft::Notice& notice : effects_.rare().notices) listener_.on_notice(notice);
+}
+
+void Replica::write_files() {
     for (const raft::FileWrite& write : effects_.writes) {
         const sim::WriteResult result = machine_.write(static_cast<std::uint8_t>(write.file),
                                                        write.offset, effects_.view(write.bytes));
@@ -124,21 +141,15 @@ void Replica::execute_portion() {
     }
     for (const raft::FileSync& sync : effects_.syncs)
         machine_.sync(static_cast<std::uint8_t>(sync.file), sync.token.value);
-    for (const FileChange& change : effects_.file_changes) machine_.change_file(change);
+    for (const FileChange& change : effects_.rare().file_changes) machine_.change_file(change);
     if (effects_.log_begin > 0) machine_.discard(log_file, effects_.log_begin);
-    transmit();
-    report_placed();
-    if (effects_.restore && machine_.reboots_for(StateMachineCall::restore)) return;
-    if (effects_.restore && !machine_.is_dying()) restore(*effects_.restore);
-    apply_committed();
-    if (settings_.connections != nullptr || !effects_.said.empty()) pass_on_from_own_state();
-    refuse_unplaced();
-    take_read_answers();
-    if (!confirmed_.empty()) serve_reads();
-    machine_.set_timer(late_ ? std::min(late_->due, effects_.deadline) : effects_.deadline);
-    if (effects_.has_formed) listener_.on_formed(machine_.id());
-    if (effects_.has_left) listener_.on_left(machine_.id());
-    if (!effects_.has_left && !effects_.exits) return;
+}
+
+[[gnu::noinline]] void Replica::report_membership() {
+    const raft::RareEffects& rare = effects_.rare();
+    if (rare.has_formed) listener_.on_formed(machine_.id());
+    if (rare.has_left) listener_.on_left(machine_.id());
+    if (!rare.has_left && !rare.exits) return;
     machine_.halt();
     if (!notes_.empty()) machine_.remark(notes_);  // its last words, which no later event can take
 }
@@ -146,8 +157,8 @@ void Replica::execute_portion() {
 // The disk lacks what consensus has in memory, so the server halts, unless consensus deals with
 // that. It then hears of the error only with the sync. Otherwise, a server that repeats its write
 // at once would keep time from advancing.
-void Replica::write_failed(const raft::FileWrite& write) {
-    if (!effects_.survives_disk_errors) return machine_.halt();
+[[gnu::noinline]] void Replica::write_failed(const raft::FileWrite& write) {
+    if (!effects_.rare().survives_disk_errors) return machine_.halt();
     write_error_ = machine_.is_disk_full() ? WriteError::disk_full : WriteError::io;
     machine_.record({.kind = sim::Kind::file_error,
                      .label = static_cast<std::uint8_t>(FileChange::Kind::write),
@@ -156,8 +167,8 @@ void Replica::write_failed(const raft::FileWrite& write) {
                     write.file == raft::FileId::meta ? "meta" : "log");
 }
 
-void Replica::record_notes() {
-    for (const raft::ByteRange line : effects_.notes) {
+[[gnu::noinline]] void Replica::record_notes() {
+    for (const raft::ByteRange line : effects_.rare().notes) {
         if (!notes_.empty() && notes_.back() != '\n') notes_ += '\n';
         notes_ += as_text(effects_.view(line));
     }
@@ -198,7 +209,7 @@ raft::Index Replica::first_entries() const {
     return listener_.checker() == nullptr ? raft::Index{} : listener_.checker()->first_entries();
 }
 
-void Replica::take_snapshot() {
+[[gnu::noinline]] void Replica::take_snapshot() {
     snapshot_ = applied_;
     const Bytes state = store_.snapshot();
     listener_.on_snapshot(state.size());
@@ -208,7 +219,7 @@ void Replica::take_snapshot() {
 }
 
 // A running server keeps its application, as real ones do, so that must forget its earlier state.
-void Replica::restore(const raft::Restore& snapshot) {
+[[gnu::noinline]] void Replica::restore(const raft::Restore& snapshot) {
     store_ = store_in(snapshot.state, store_.take_application());
     applied_ = snapshot.last.index;
     raft::Observation seen = observation(raft::ObservationKind::restored);
@@ -233,7 +244,8 @@ void Replica::transmit() {
     }
 }
 
-void Replica::transmit_one(const raft::Outgoing& message, ByteView bytes) {
+[[gnu::flatten, gnu::noinline]] void Replica::transmit_one(const raft::Outgoing& message,
+                                                           ByteView bytes) {
     if (machine_.is_dying()) return;
     sim::MessageLabel label;
     label.kind = static_cast<std::uint8_t>(message.kind);

@@ -150,6 +150,9 @@ class Replica : public sim::Process, private raft::StateMachine {
     Store store_in(ByteView snapshot, std::unique_ptr<Application> application) const;
     void execute_effects();
     void execute_portion();
+    void report_stalls_and_notices();
+    void write_files();
+    void report_membership();
     void write_failed(const raft::FileWrite& write);
     void record_notes();
     void restore(const raft::Restore& snapshot);
@@ -159,6 +162,7 @@ class Replica : public sim::Process, private raft::StateMachine {
     void note_proposal(const Asker& asker, const Command& command);
     void report_placed();
     void apply_committed();
+    void settle_as_told();
     raft::Index last_due_entry();
     void apply(const raft::Committed& committed);
     void await(raft::EntryId entry, const Asker& asker);

@@ -16,7 +16,7 @@ namespace whitewater::kv {
 
 using raft::MessageKind;
 
-void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
+[[gnu::noinline]] void Replica::serve(NodeId client, const Command& command, ByteView bytes) {
     if (settings_.connections != nullptr) return pass_to_own_state(command);
     const Asker asker{client,       command.op,       command.attempt,
                       command.kind, command.sequence, command.session};
@@ -66,8 +66,8 @@ void Replica::await(raft::EntryId entry, const Asker& asker) {
         std::swap(*last, last[-1]);
 }
 
-void Replica::report_placed() {
-    for (const raft::Placed& placed : effects_.placed) {
+[[gnu::noinline]] void Replica::report_placed() {
+    for (const raft::Placed& placed : effects_.rare().placed) {
         const std::optional<Command> command = decode_command(effects_.view(placed.command));
         if (command.has_value()) listener_.on_proposed(machine_.id(), placed.entry, *command);
     }
@@ -91,26 +91,41 @@ raft::Index Replica::last_due_entry() {
 
 void Replica::apply_committed() {
     const raft::Index last = last_due_entry();
-    while (applied_ < last && !machine_.is_dying()) {
+    while (applied_ < last && !machine_.is_dying())
         apply(consensus_->committed(raft::next(applied_)));
-    }
-    for (const raft::Applied& applied : effects_.applied) {
-        if (machine_.is_dying()) return;
+}
+
+// Another Raft says itself what to apply, and whom to answer or refuse.
+[[gnu::noinline]] void Replica::settle_as_told() {
+    for (const raft::Applied& applied : effects_.rare().applied) {
+        if (machine_.is_dying()) break;
         apply({applied.entry, applied.kind, effects_.view(applied.command)});
     }
+    pass_on_from_own_state();
+    refuse_unplaced();
 }
 
 namespace {
 
 Effect effect_of(Store::Taken taken) {
     using enum Effect;
-    constexpr std::array by_taken = {executed, duplicate, outdated, opened, expired};
+    static constexpr std::array by_taken = {executed, duplicate, outdated, opened, expired};
     return by_taken[static_cast<std::size_t>(taken)];
+}
+
+[[gnu::noinline]] void fail_on_other_command(NodeId server, const raft::Committed& applied) {
+    throw raft::ConsensusFailure{
+        .name = "impossible state",
+        .sentence = fmt::format("{}: it applied {} bytes at index {}, which are no client's "
+                                "command; save a no-op as WW_NOOP, and don't apply it",
+                                name_of(server), applied.command.size(), applied.entry.index.value),
+        .variant = "other_command",
+        .server = server};
 }
 
 }  // namespace
 
-void Replica::apply(const raft::Committed& committed) {
+[[gnu::flatten, gnu::noinline]] void Replica::apply(const raft::Committed& committed) {
     const raft::EntryId entry = committed.entry;
     applied_ = entry.index;
     raft::Observation seen = observation(raft::ObservationKind::applied);
@@ -122,15 +137,8 @@ void Replica::apply(const raft::Committed& committed) {
     }
     const std::optional<Command> command = decode_command(committed.command);
     // Only another Raft lists what it applies. Its adapter may take a leader's no-op for a command.
-    if (!command && !effects_.applied.empty())
-        throw raft::ConsensusFailure{
-            .name = "impossible state",
-            .sentence =
-                fmt::format("{}: it applied {} bytes at index {}, which are no client's "
-                            "command; save a no-op as WW_NOOP, and don't apply it",
-                            name_of(machine_.id()), committed.command.size(), entry.index.value),
-            .variant = "other_command",
-            .server = machine_.id()};
+    if (!command && !effects_.rare().applied.empty())
+        fail_on_other_command(machine_.id(), committed);
     CHECK(command.has_value(), "entry {} holds no command", entry.index.value);
     if (!unplaced_.empty()) place(*command, entry);
     const Store::Result& result = store_.apply(*command, entry.index.value, entry.term.value);
@@ -178,7 +186,7 @@ void Replica::answer_with(const Store::Result& result, const Asker& asker) {
 
 // If the command was proposed here, its client waits for this entry. Only the command itself tells,
 // because consensus didn't say where it would be in the log.
-void Replica::place(const Command& command, raft::EntryId entry) {
+[[gnu::noinline]] void Replica::place(const Command& command, raft::EntryId entry) {
     const auto is_it = [&command](const Unplaced& one) {
         return one.asker.op == command.op && one.asker.attempt == command.attempt;
     };
@@ -189,7 +197,7 @@ void Replica::place(const Command& command, raft::EntryId entry) {
 }
 
 void Replica::refuse_unplaced() {
-    for (const raft::Refused& refused : effects_.refused) {
+    for (const raft::Refused& refused : effects_.rare().refused) {
         const auto found = std::find_if(unplaced_.begin(), unplaced_.end(),
                                         [&](const Unplaced& one) { return one.id == refused.id; });
         if (found == unplaced_.end()) continue;
@@ -201,7 +209,7 @@ void Replica::refuse_unplaced() {
 
 // -- Reads ----------------------------------------------------------------------------------------
 
-void Replica::take_read_answers() {
+[[gnu::noinline]] void Replica::take_read_answers() {
     for (const raft::ReadAnswer& answer : effects_.reads) {
         Reading* const reading =
             std::lower_bound(readings_.begin(), readings_.end(), answer.id,
@@ -218,7 +226,7 @@ void Replica::take_read_answers() {
     while (!readings_.empty() && readings_.front().is_answered) readings_.pop_front();
 }
 
-void Replica::serve_reads() {
+[[gnu::noinline]] void Replica::serve_reads() {
     const auto is_due = [this](const Reading& r) { return r.at <= applied_; };
     for (const Reading& reading : confirmed_) {
         if (!is_due(reading)) continue;
@@ -243,7 +251,7 @@ void Replica::refuse(const Asker& asker, NodeId leader, ReplyStatus status) {
     answer(asker.client, {asker.op, asker.attempt, status, {}, 0, 0, leader});
 }
 
-void Replica::answer(NodeId client, const Reply& reply, OperationKind kind) {
+[[gnu::noinline]] void Replica::answer(NodeId client, const Reply& reply, OperationKind kind) {
     scratch_.clear();
     encode(reply, scratch_);
     sim::MessageLabel label;
@@ -288,7 +296,7 @@ void Replica::pass_on_from_own_state() {
     const auto send = [this](const std::optional<Connections::Call>& call) {
         if (call) answer(call->client, call->reply, call->kind);
     };
-    for (const auto& output : effects_.said) {
+    for (const auto& output : effects_.rare().said) {
         if (machine_.is_dying()) return;
         if (const auto* observation = std::get_if<raft::SequenceItem>(&output))
             listener_.on_observed(*observation);
@@ -296,7 +304,7 @@ void Replica::pass_on_from_own_state() {
             send(settings_.connections->answer(std::get<raft::OwnAnswer>(output)));
     }
     if (settings_.connections == nullptr || machine_.is_dying()) return;
-    for (const raft::Refused& refusal : effects_.refused)
+    for (const raft::Refused& refusal : effects_.rare().refused)
         send(settings_.connections->refuse(refusal));
 }
 

@@ -7,6 +7,8 @@ namespace whitewater::kv {
 
 namespace {
 
+constexpr std::size_t head_size = 8 + 1 + 1 + 3 * 4;  // of a command
+
 // Marks in the byte of a command's kind.
 constexpr std::uint8_t transaction_mark = 0x80;
 constexpr std::uint8_t wide_mark = 0x40;  // the high bits of the client and the sequence follow
@@ -23,7 +25,7 @@ std::uint8_t address(NodeId id) {
 
 void encode(const Command& command, Bytes& out) {
     const std::uint64_t high = high_bits(command);
-    const std::size_t fixed = 8 + 1 + 1 + 4 + 8 + (high == 0 ? 0 : 8) + 3 * 4;
+    const std::size_t fixed = head_size + (high == 0 ? 0 : 8) + 3 * 4;
     FixedWriter to = appending(
         fixed + command.key.size() + command.argument.size() + command.expected.size(), out);
     const int marks = (command.is_transaction ? transaction_mark : 0) | (high == 0 ? 0 : wide_mark);
@@ -39,16 +41,18 @@ void encode(const Command& command, Bytes& out) {
 }
 
 [[gnu::flatten]] std::optional<Command> decode_command(ByteView bytes) {
-    Reader reader(bytes);
+    if (bytes.size() < head_size) return std::nullopt;
+    FixedReader head(bytes.data());
+    Reader reader(bytes.subspan(head_size));
     Command command;
-    command.op = OperationId{reader.u64()};
-    command.client = NodeId{reader.u8()};
-    const std::uint8_t marked = reader.u8();
+    command.op = OperationId{head.u64()};
+    command.client = NodeId{head.u8()};
+    const std::uint8_t marked = head.u8();
     const int kind = marked & ~(transaction_mark | wide_mark);
     command.is_transaction = (marked & transaction_mark) != 0;
-    command.attempt = reader.u32();
-    command.sequence = reader.u32();
-    command.session = reader.u32();
+    command.attempt = head.u32();
+    command.sequence = head.u32();
+    command.session = head.u32();
     if ((marked & wide_mark) != 0) {
         const std::uint64_t high = reader.u64();
         command.client.value |= static_cast<std::uint32_t>(high << 8);

@@ -85,7 +85,8 @@ void Store::expire_sessions(std::uint64_t index) {
 
 // Returns true if the command's session is open. Otherwise, passing_ is the result. A command can't
 // both open a session and be executed, because it may be the retry of one in an expired session.
-bool Store::keep_alive(const Command& command, Session& session, std::uint64_t index) {
+[[gnu::noinline]] bool Store::keep_alive(const Command& command, Session& session,
+                                         std::uint64_t index) {
     expire_sessions(index);
     if (command.session != 0 && command.session != session.id) {
         passing_ = {Taken::expired, {}, index, 0};

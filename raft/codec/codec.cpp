@@ -314,7 +314,7 @@ void encode(const ReadIndexReply& m, Bytes& out) {
         .words(m.term.value, m.incarnation, m.id.value, m.commit.term.value, m.commit.index.value);
 }
 
-std::optional<Message> decode(ByteView bytes) {
+[[gnu::flatten, gnu::noinline]] std::optional<Message> decode(ByteView bytes) {
     std::optional<Message> message;
     if (bytes.size() < envelope_size) return message;
     FixedReader envelope(bytes.data());

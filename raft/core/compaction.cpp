@@ -73,7 +73,7 @@ Index Raft::last_unneeded() const {
 // -- The leader's side ----------------------------------------------------------------------------
 
 // Sends up to `size` bytes from where the follower has stopped.
-void Raft::send_chunk(Leader& leading, NodeId to, std::uint64_t size) {
+[[gnu::noinline]] void Raft::send_chunk(Leader& leading, NodeId to, std::uint64_t size) {
     Progress& follower = leading.followers[to.value];
     const Snapshot& snapshot = follower.snapshot();
     const ByteView rest = snapshot.bytes().subspan(static_cast<std::size_t>(follower.offset()));

@@ -56,7 +56,7 @@ void Raft::count_pre_vote(NodeId voter) {
     if (configuration().is_met_by(votes)) become_candidate();
 }
 
-void Raft::count_vote(NodeId voter) {
+[[gnu::noinline]] void Raft::count_vote(NodeId voter) {
     NodeSet& votes = std::get<Candidate>(role_).votes;
     if (votes.contains(voter)) return;  // the network delivered it twice
     votes.insert(voter);

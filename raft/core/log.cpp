@@ -31,11 +31,12 @@ Entry Log::at(Index index) const {
 
 // Never copies. A leader holds several slices at the same time, one for each follower, until it has
 // encoded its messages. A shared buffer would let one slice overwrite another.
-[[gnu::flatten]] EntryBatch Log::slice(Index first, std::uint32_t count) const {
+EntryBatch Log::slice(Index first, std::uint32_t count) const {
     CHECK(first > base_.index, "a slice from index {} reaches below the base", first.value);
     if (first > last_.index || count == 0) return {};
     const std::size_t from = position(first);
     const Record& begin = records_[from];
+    if (first == last_.index) return {1, ByteView(pages_[begin.page]).subspan(begin.begin)};
     std::size_t to = std::min(compacted_ + size(), from + count);
     while (records_[to - 1].page != begin.page) --to;
     const ByteView bytes = ByteView(pages_[begin.page]);
@@ -60,14 +61,13 @@ ByteView Log::gather(Index first, Index last, Bytes& room) const {
     return room;
 }
 
-// The first page grows like a vector, because most logs stay small. Later pages are allocated
-// whole.
+// The first page grows like a vector, because most logs stay small. Later ones are allocated whole.
 Log::Page& Log::page_with_room_for(std::size_t size) {
     const bool is_full =
         pages_.empty() || (!pages_.back().empty() && pages_.back().size() + size > page_size);
     if (!is_full) return pages_.back();
     Page& page = pages_.emplace_back();
-    if (pages_.size() > 1) page.reserve(std::max(page_size, size));
+    page.reserve(std::max(pages_.size() > 1 ? page_size : 1'000, size));
     return page;
 }
 
@@ -88,7 +88,7 @@ EntryId Log::append_unchecked(const Entry& entry) {
     return last_;
 }
 
-void Log::truncate_from(Index first) {
+[[gnu::noinline]] void Log::truncate_from(Index first) {
     CHECK(first > base_.index && first <= last().index, "cannot truncate from index {}",
           first.value);
     const std::size_t at = position(first);

@@ -99,7 +99,7 @@ void Raft::retire(Leader& leading) {
 
 // -- Every server ---------------------------------------------------------------------------------
 
-void Raft::use_latest_configuration() {
+[[gnu::noinline]] void Raft::use_latest_configuration() {
     peers_ = configuration().members() - NodeSet::of(settings_.self);
     Observation& configured = observe(ObservationKind::configured);
     configured.entry = configurations_.latest().id;

@@ -46,7 +46,7 @@ bool Progress::rejected(Index rejected, Index hint) {
     return true;
 }
 
-void Progress::begin_transfer(const Snapshot& snapshot) {
+[[gnu::noinline]] void Progress::begin_transfer(const Snapshot& snapshot) {
     state_ = State::snapshot;
     has_needed_snapshot_ = true;
     snapshot_ = snapshot;

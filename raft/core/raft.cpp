@@ -140,7 +140,7 @@ void Raft::deadline_passed() {
         timeout();
 }
 
-void Raft::persisted(Token token) {
+[[gnu::flatten]] void Raft::persisted(Token token) {
     durability_.complete(token);
     observe(ObservationKind::persisted).token = token;
     if (auto* candidate = std::get_if<Candidate>(&role_)) {
@@ -169,7 +169,7 @@ void Raft::note_entry(EntryId id, const Entry& entry) {
     use_latest_configuration();
 }
 
-void Raft::truncate_log_from(Index first) {
+[[gnu::noinline]] void Raft::truncate_log_from(Index first) {
     CHECK(first > commit_, "the entry at {} is committed and would be removed", first.value);
     observe(ObservationKind::truncated).entry = log_.id_at(first);
     log_.truncate_from(first);
@@ -191,7 +191,7 @@ void Raft::commit_up_to(Index index) {
 // Turns everything that changed in this step into one write, so a crash keeps all of it or none:
 // the term with the vote, a truncation with the entries that replace the removed ones, and a
 // snapshot with the entries after it.
-void Raft::persist() {
+[[gnu::flatten]] void Raft::persist() {
     if (!hard_state_changed_ && !snapshot_changed_ && appended_from_ == Index{}) return;
     Persist& write = out_->persist.emplace();
     write.hard_state = hard_state_;
@@ -255,7 +255,7 @@ void Raft::restart_election_timer() {
 
 // Draws a random timeout, so that split votes are rare and don't repeat (§3.4). The draw depends on
 // the seed, the server, the term, and the number of timeouts drawn in this term.
-void Raft::draw_election_timeout() {
+[[gnu::noinline]] void Raft::draw_election_timeout() {
     const Key key = Key(settings_.seed)
                         .with("election timeout")
                         .with(settings_.self.value)
@@ -277,8 +277,8 @@ LocalTime Raft::deadline() const {
 }
 
 Role Raft::role() const {
-    constexpr std::array names = {Role::follower, Role::pre_candidate, Role::candidate,
-                                  Role::leader};
+    static constexpr std::array names = {Role::follower, Role::pre_candidate, Role::candidate,
+                                         Role::leader};
     if (is_learner_ && std::holds_alternative<Follower>(role_)) return Role::learner;
     return names[role_.index()];  // in the order of the variant
 }
@@ -305,7 +305,7 @@ const Progress* Raft::progress(NodeId follower) const {
     return observation;
 }
 
-void Raft::drop(NodeId from, DropReason reason) {
+[[gnu::noinline]] void Raft::drop(NodeId from, DropReason reason) {
     Observation& dropped = observe(ObservationKind::dropped);
     dropped.peer = from;
     dropped.detail = static_cast<std::uint8_t>(reason);

@@ -51,7 +51,7 @@ class Raft {
     void start(LocalTime now, Output& out);
     // Clears `out`, then fills it with the results of the event. If the clock went back since the
     // last step, the core moves its own deadlines back by the same amount.
-    void step(LocalTime now, const Event& event, Output& out);
+    [[gnu::noinline]] void step(LocalTime now, const Event& event, Output& out);
 
     // Returns the time at which step() wants a DeadlinePassed event.
     LocalTime deadline() const;

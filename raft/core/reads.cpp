@@ -45,7 +45,7 @@ std::optional<LocalTime> Raft::lease_end() const {
     return leading->lease.end();
 }
 
-void Raft::next_round(Leader& leading) const {
+[[gnu::noinline]] void Raft::next_round(Leader& leading) const {
     leading.lease.sent(++leading.round, now_);
 }
 
@@ -69,7 +69,7 @@ std::uint64_t Raft::confirmed_round(const Leader& leading) const {
 
 // Answers the reads whose round is confirmed. Starts the next round if reads wait for it and no
 // other round is in progress.
-void Raft::confirm_reads(Leader& leading) {
+[[gnu::noinline]] void Raft::confirm_reads(Leader& leading) {
     if (leading.reads.empty() && !leading.lease.is_wanted()) return;
     std::uint64_t confirmed = confirmed_round(leading);
     const bool needs_round = !leading.reads.empty() && leading.reads.back().round > leading.round;
@@ -88,7 +88,7 @@ void Raft::confirm_reads(Leader& leading) {
 
 // Refuses all pending reads, because a server that steps down can't confirm them. Followers
 // refuse theirs when they notice.
-void Raft::refuse_reads(Leader& leading) {
+[[gnu::noinline]] void Raft::refuse_reads(Leader& leading) {
     for (const PendingRead& read : leading.reads)
         if (read.follower == nobody)
             out_->reads.push_back({read.id, ReadAnswer::Answer::not_leader, {}, nobody});

@@ -10,7 +10,7 @@ namespace whitewater::raft {
 
 // §3.5. The leader sends the entry to the followers while it writes the entry to its own disk
 // (§10.2.1).
-void Raft::client_request(ByteView command) {
+[[gnu::flatten]] void Raft::client_request(ByteView command) {
     auto* leading = std::get_if<Leader>(&role_);
     if (leading == nullptr) {
         out_->proposed = Proposed{Proposed::Answer::not_leader, {}, leader()};
@@ -49,7 +49,7 @@ void Raft::add_followers(Leader& leading, NodeSet added) {
 }
 
 // Sends entries as long as the follower's window has room, or else a chunk of a snapshot.
-void Raft::replicate(Leader& leading, NodeId to) {
+[[gnu::flatten, gnu::noinline]] void Raft::replicate(Leader& leading, NodeId to) {
     Progress& follower = leading.followers[to.value];
     if (follower.needs_snapshot(log_.base().index)) follower.begin_transfer(snapshot_);
     while (follower.may_send()) {
@@ -131,7 +131,7 @@ void Raft::advance_commit_index(const Leader& leading) {
     commit_up_to(replicated);
 }
 
-void Raft::handle_append_entries_reply(NodeId from, const AppendEntriesReply& m) {
+[[gnu::flatten]] void Raft::handle_append_entries_reply(NodeId from, const AppendEntriesReply& m) {
     update_term(m.term);
     if (m.outcome == AppendOutcome::stale_term) return;
     Leader* leading = accept_reply(from, m.term);
@@ -165,7 +165,7 @@ void Raft::match_advanced(Leader& leading, NodeId follower) {
 // conflicting term in one step. If the leader has entries from that term, it retries after its own
 // last one. Otherwise, it retries at the follower's first one. Term 0 means that the follower's log
 // is too short.
-Index Raft::next_index_after(const AppendEntriesReply& m) const {
+[[gnu::noinline]] Index Raft::next_index_after(const AppendEntriesReply& m) const {
     if (m.conflict.term == Term{}) return m.conflict.index;
     const Index own = log_.last_with_term(m.conflict.term);
     return own == Index{} ? m.conflict.index : next(own);
@@ -190,7 +190,7 @@ bool Raft::accept_leader(NodeId from, Term term) {
     return true;
 }
 
-void Raft::handle_append_entries_request(NodeId from, const AppendEntries& m) {
+[[gnu::flatten]] void Raft::handle_append_entries_request(NodeId from, const AppendEntries& m) {
     if (!accept_leader(from, m.term)) return;
     // The consistency check of §3.5. Entries below the log's base are committed, so they match.
     if (m.prev.index >= log_.base().index && !log_.matches(m.prev)) return reject_conflict(from, m);
@@ -217,14 +217,14 @@ void Raft::acknowledge(NodeId to, Index match, std::uint64_t read_round) {
 // Tells a leader of an earlier term about the current one. It must answer, for two reasons. A
 // deposed leader that hears nothing might never step down. And if this server is alone in a higher
 // term after a failed election, it can rejoin only once the others have learned that term.
-void Raft::reject_stale_leader(NodeId from) {
+[[gnu::noinline]] void Raft::reject_stale_leader(NodeId from) {
     auto& reply = send<AppendEntriesReply>(from, hard_state_token());
     reply.term = hard_state_.term;
     reply.outcome = AppendOutcome::stale_term;
 }
 
 // Tells the leader that the logs don't match at m.prev, and where the conflicting term begins.
-void Raft::reject_conflict(NodeId from, const AppendEntries& m) {
+[[gnu::noinline]] void Raft::reject_conflict(NodeId from, const AppendEntries& m) {
     auto& reply = send<AppendEntriesReply>(from, hard_state_token());
     reply.term = hard_state_.term;
     reply.outcome = AppendOutcome::conflict;

@@ -15,7 +15,7 @@ void Raft::transfer_leadership(NodeId to) {
 
 // Voters don't wait for a lease in the successor's election. And TimeoutNow can arrive at any time,
 // even after the leader has given up. So there are no leases in the rest of this term.
-void Raft::hand_over(Leader& leading) {
+[[gnu::noinline]] void Raft::hand_over(Leader& leading) {
     const NodeId successor = leading.transfer->to;
     if (leading.followers[successor.value].match() < log_.last().index) return;
     leading.lease = {};

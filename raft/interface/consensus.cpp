@@ -1,6 +1,8 @@
 // The names of messages, and how Effects are cleared.
 #include "raft/interface/consensus.hpp"
 
+#include <utility>
+
 #include "sim/base/text.hpp"
 
 namespace whitewater::raft {
@@ -23,6 +25,19 @@ const char* name_of(MessageKind kind) {
     return name_in<MessageKind::read_index_reply>(names, kind);
 }
 
+void RareEffects::clear() {
+    notes.clear();
+    stalls.clear();
+    notices.clear();
+    file_changes.clear();
+    placed.clear();
+    applied.clear();
+    said.clear();
+    refused.clear();
+    farewell = {};
+    has_formed = has_left = exits = has_more = survives_disk_errors = false;
+}
+
 void Effects::clear() {
     bytes.clear();
     observations.clear();
@@ -34,26 +49,11 @@ void Effects::clear() {
     restore.reset();
     proposed.reset();
     reads.clear();
-    placed.clear();
-    refused.clear();
-    applied.clear();
     committed = {};
     durable = {};
-    deadline = LocalTime::never();
-    election_due = LocalTime::never();
-    wants_snapshot = false;
-    halted = false;
-    notes.clear();
-    stalls.clear();
-    has_left = false;
-    has_more = false;
-    file_changes.clear();
-    notices.clear();
-    exits = false;
-    said.clear();
-    farewell = {};
-    has_formed = false;
-    survives_disk_errors = false;
+    deadline = election_due = LocalTime::never();
+    wants_snapshot = halted = false;
+    if (std::exchange(has_rare_, false)) rare_.clear();
 }
 
 }  // namespace whitewater::raft

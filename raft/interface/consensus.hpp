@@ -62,7 +62,7 @@ struct Synced {  // the sync that was requested with this token has ended
     Token token;
     FileId file{};
     SyncOutcome outcome{};
-    bool is_disk_full = false;  // the reason of a failure; see Effects::survives_disk_errors
+    bool is_disk_full = false;  // the reason of a failure; see RareEffects::survives_disk_errors
 };
 struct Propose {  // append this command to the log; its bytes are valid during the step
     ByteView command;
@@ -169,7 +169,7 @@ struct Proposed {
         appended,
         not_leader,
         busy,   // it leads, but takes no commands for the moment
-        later,  // Effects::refused or Effects::applied will tell
+        later,  // RareEffects::refused or `applied` will tell
     };
     Answer answer{};
     EntryId entry;  // appended: the command's entry; its fate is known once this index is committed
@@ -229,12 +229,35 @@ struct Restore {
     ByteView state;
 };
 
+// The effects that few steps have, nearly all of them those of another Raft.
+struct RareEffects {
+    std::vector<ByteRange> notes;  // lines of its own log; only if Settings::is_recorded
+    std::vector<Stall> stalls;
+    std::vector<Notice> notices;
+    std::vector<FileChange> file_changes;  // in place of `writes` and `syncs`
+    std::vector<Placed> placed;
+    std::vector<Applied> applied;
+    std::vector<std::variant<OwnAnswer, SequenceItem>> said;  // these follow `applied`
+    std::vector<Refused> refused;
+    ByteRange farewell;       // only from start(): see sim::Machine::set_farewell()
+    bool has_formed = false;  // it has seen all first members join the cluster
+    bool has_left = false;    // it has left the cluster, so it stops after the rest
+    bool exits = false;       // like has_left, but it stays a member
+    bool has_more = false;    // then call Consensus::resume(), unless it has crashed
+    // A failed write doesn't stop the server, but lets the next sync fail. A failed sync drops all
+    // messages that wait for a token. REQUIRES: only one write and its sync are under way.
+    bool survives_disk_errors = false;
+
+    void clear();
+};
+
 // Everything that a step asks its caller to do, in this order: report the observations, write,
 // sync, send the messages (each once its token is durable), restore a snapshot, apply the entries
 // up to `committed` or those in `applied`, answer the reads, and take a snapshot. The object is
 // reused for each step, and clear() keeps its memory.
-struct Effects {
-    Bytes bytes;  // the byte ranges below refer to these
+class Effects {
+  public:
+    Bytes bytes;  // the byte ranges refer to these
     std::vector<Observation> observations;
     std::optional<std::uint64_t> log_end;  // only from start(): first cut the file `log` here
     std::vector<FileWrite> writes;
@@ -244,9 +267,6 @@ struct Effects {
     std::optional<Restore> restore;
     std::optional<Proposed> proposed;
     std::vector<ReadAnswer> reads;
-    std::vector<Placed> placed;
-    std::vector<Refused> refused;
-    std::vector<Applied> applied;
     Index committed;  // apply up to here
     Token durable;    // messages that wait for this or an earlier token may go
     LocalTime deadline = LocalTime::never();  // when to step with DeadlinePassed
@@ -256,24 +276,23 @@ struct Effects {
     std::optional<LocalTime> lease_end;  // until then, it answers reads without asking anybody
     bool wants_snapshot = false;         // step with Compact
     bool halted = false;                 // the disk has failed, and the server must stop
-    std::vector<ByteRange> notes{};      // lines of its own log; only if Settings::is_recorded
-    bool has_left = false;               // it has left the cluster, so it stops after the rest
-    bool has_more = false;               // then call Consensus::resume(), unless it has crashed
-    std::vector<Stall> stalls{};
-    std::vector<FileChange> file_changes{};  // in place of `writes` and `syncs`
-    std::vector<Notice> notices{};
-    bool exits = false;  // like has_left, but it stays a member
-    std::vector<std::variant<OwnAnswer, SequenceItem>> said{};  // these follow `applied`
-    ByteRange farewell{};     // only from start(): see sim::Machine::set_farewell()
-    bool has_formed = false;  // it has seen all first members join the cluster
-    // A failed write doesn't stop the server, but lets the next sync fail. A failed sync drops all
-    // messages that wait for a token. REQUIRES: only one write and its sync are under way.
-    bool survives_disk_errors = false;
+
+    // Unless somebody has called add_rare() in this step, rare() is empty.
+    bool has_rare() const { return has_rare_; }
+    const RareEffects& rare() const { return rare_; }
+    RareEffects& add_rare() {
+        has_rare_ = true;
+        return rare_;
+    }
 
     void clear();
     ByteView view(ByteRange range) const {
         return ByteView(bytes).subspan(range.begin, range.end - range.begin);
     }
+
+  private:
+    bool has_rare_ = false;
+    RareEffects rare_;
 };
 
 // The contents of a server's files when it starts. They may be empty or torn.
@@ -320,7 +339,7 @@ class StateMachine {
                               const std::vector<Committed>& entries) const = 0;
 
     // Returns how long committed entries must wait now. The replica obeys that for
-    // Effects::committed. An implementation that uses Effects::applied must do so itself.
+    // Effects::committed. An implementation that uses RareEffects::applied must do so itself.
     virtual Duration delay() const { return {}; }
     // See sim::Machine::fails(). If consensus doesn't ask, the fault reboots the server.
     virtual bool fails(StateMachineCall /*call*/) const { return false; }
@@ -365,7 +384,7 @@ class Consensus {
     // Returns what the start() of an adapter has returned, or null.
     virtual const void* started_server() const { return nullptr; }
 
-    // Begins a clean shutdown, which ends with Effects::exits, and is otherwise like step().
+    // Begins a clean shutdown, which ends with RareEffects::exits, and is otherwise like step().
     // Returns false, and does nothing, if the process can simply end.
     virtual bool shut_down(LocalTime /*now*/, Effects& /*effects*/) { return false; }
 };

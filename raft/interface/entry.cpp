@@ -7,7 +7,7 @@
 
 namespace whitewater::raft {
 
-[[gnu::flatten]] void encode(const Entry& entry, Bytes& out) {
+void encode(const Entry& entry, Bytes& out) {
     FixedWriter to = appending(encoded_size(entry), out);
     to.u64(entry.term.value);
     to.u64(static_cast<std::uint64_t>(entry.kind) | std::uint64_t{entry.command.size()} << 32);

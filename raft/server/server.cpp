@@ -64,6 +64,11 @@ ByteRange encoded(const M& m, Bytes& out) {
 
 void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     effects.clear();
+    effects.bytes.reserve(2'048);  // growing from nothing would be much of a short life
+    effects.messages.reserve(4);
+    output_.messages.reserve(4);
+    effects.observations.reserve(8);
+    output_.observations.reserve(8);
     auto found = recover(disk);
     if (const auto* corruption = std::get_if<Corruption>(&found)) {
         corruption_ = *corruption;
@@ -80,7 +85,7 @@ void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     conclude(effects);
 }
 
-void Server::step(LocalTime now, const Input& input, Effects& effects) {
+[[gnu::flatten]] void Server::step(LocalTime now, const Input& input, Effects& effects) {
     effects.clear();
     effects.halted = is_halted_;
     if (is_halted_) return;
@@ -95,11 +100,11 @@ void Server::step(LocalTime now, const Input& input, Effects& effects) {
     conclude(effects);
 }
 
-Committed Server::committed(Index index) const {
+[[gnu::flatten]] Committed Server::committed(Index index) const {
     CHECK(raft_.has_value() && index <= raft_->commit(), "the entry at {} is not committed",
           index.value);
     const Entry entry = raft_->log().at(index);
-    return {{entry.term, index}, entry.kind, entry.command};
+    return {{entry.term, index}, entry.kind, {entry.command.data(), entry.command.size()}};
 }
 
 void Server::receive(LocalTime now, const Packet& packet, Effects& effects) {
@@ -131,9 +136,9 @@ void Server::core_step(LocalTime now, const Event& event, Effects& effects) {
 }
 
 // Turns the core's output into bytes and file operations.
-void Server::publish(Effects& effects) {
-    effects.proposed = output_.proposed;
-    effects.restore = output_.restore;
+[[gnu::flatten, gnu::noinline]] void Server::publish(Effects& effects) {
+    if (output_.proposed) effects.proposed = output_.proposed;
+    if (output_.restore) effects.restore = output_.restore;
     if (output_.chunk) storage_.save(*output_.chunk, effects);
     if (output_.persist) {
         const Persist& write = *output_.persist;
@@ -166,11 +171,11 @@ void Server::publish(Effects& effects) {
         before = &send;
     }
     std::swap(effects.observations, output_.observations);
-    std::swap(effects.reads, output_.reads);
+    if (!output_.reads.empty()) std::swap(effects.reads, output_.reads);
 }
 
 // Reports the state of the core, even if it took no part in this step.
-[[gnu::flatten]] void Server::conclude(Effects& effects) const {
+void Server::conclude(Effects& effects) const {
     effects.committed = raft_->commit();
     effects.durable = raft_->durable();
     effects.wants_snapshot = raft_->wants_snapshot();

@@ -2,6 +2,7 @@
 #include "raft/storage/meta_file.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/hash.hpp"
@@ -35,8 +36,8 @@ constexpr std::size_t first_sector_of(std::uint64_t version) {
 Sector read_sector(ByteView file, SectorLayout layout, std::size_t number) {
     const std::size_t begin = std::min(file.size(), layout.offset_of(number));
     const ByteView sector = file.subspan(begin, std::min(layout.size, file.size() - begin));
-    if (std::all_of(sector.begin(), sector.end(), [](std::uint8_t byte) { return byte == 0; }))
-        return {};
+    static constexpr std::array<std::uint8_t, large_sectors.size> blank{};
+    if (std::equal(sector.begin(), sector.end(), blank.begin())) return {};
     Sector result;
     result.state = SectorState::damaged;
     if (sector.size() < record_size) return result;
@@ -56,7 +57,8 @@ Sector read_sector(ByteView file, SectorLayout layout, std::size_t number) {
 
 }  // namespace
 
-FileWrite MetaFile::write(HardState hard_state, std::uint64_t log_end, Bytes& out) {
+[[gnu::noinline]] FileWrite MetaFile::write(HardState hard_state, std::uint64_t log_end,
+                                            Bytes& out) {
     ++version_;
     const SectorLayout layout = sector_ > small_sectors.size ? large_sectors : small_sectors;
     const std::size_t begin = out.size();

@@ -13,7 +13,7 @@ inline void refuse_to_start(const Corruption& corruption, Effects& effects) {
     const std::string_view reason = corruption.what;
     const auto begin = static_cast<std::uint32_t>(effects.bytes.size());
     effects.bytes.insert(effects.bytes.end(), reason.begin(), reason.end());
-    effects.notes.push_back({begin, static_cast<std::uint32_t>(effects.bytes.size())});
+    effects.add_rare().notes.push_back({begin, static_cast<std::uint32_t>(effects.bytes.size())});
     effects.halted = true;
 }
 

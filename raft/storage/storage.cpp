@@ -53,7 +53,7 @@ void Storage::persist(const Persist& write, ByteView entries, Effects& effects) 
     flush_log(effects);
 }
 
-void Storage::save(const Chunk& chunk, Effects& effects) {
+[[gnu::noinline]] void Storage::save(const Chunk& chunk, Effects& effects) {
     effects.writes.push_back(chunks_.append(chunk, effects.bytes));
     chunk_syncs_.add({++chunks_saved_});
     flush_chunks(effects);

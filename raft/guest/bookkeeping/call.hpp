@@ -128,7 +128,7 @@ struct RecordedCall {
     // The work that the call asked for, including actions that had no effect.
     WorkSize demand{0, 0};
     bool leaves = false;
-    decltype(Effects::said) said{};
+    decltype(RareEffects::said) said{};
 };
 
 }  // namespace whitewater::raft::guest

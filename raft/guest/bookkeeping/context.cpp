@@ -73,7 +73,8 @@ std::uint64_t Context::tell_time() {
 }
 
 void Context::note(std::string_view line) const {
-    if (settings.is_recorded) effects->notes.push_back(append(as_bytes(line), effects->bytes));
+    if (settings.is_recorded)
+        effects->add_rare().notes.push_back(append(as_bytes(line), effects->bytes));
 }
 
 void Context::note_fault(std::string_view fault) {

@@ -68,7 +68,7 @@ class SaveStore {
     virtual bool has_saved() const { return false; }
     virtual Saved take_saved() { return {}; }
 
-    // Returns the value for Effects::survives_disk_errors.
+    // Returns the value for RareEffects::survives_disk_errors.
     virtual bool survives_errors() const { return false; }
     // Returns true if a WW_SAVE_FAILED is due. Take it right before the call that delivers it.
     virtual bool has_failure() const { return false; }

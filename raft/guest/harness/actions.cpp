@@ -200,7 +200,7 @@ void ActionRecorder::report_status(const ww_status& status, When when) {
 void ActionRecorder::stall(std::uint64_t duration_us, std::string_view place) {
     CHECK(duration_us < number_limit, "the duration is too long");
     filter_.stalls_until(context_.clock.now_us + static_cast<std::int64_t>(duration_us));
-    context_.effects->stalls.push_back(
+    context_.effects->add_rare().stalls.push_back(
         {microseconds(static_cast<std::int64_t>(duration_us)),
          append(as_bytes(context_.settings.is_recorded ? place : ""), context_.effects->bytes)});
 }

@@ -124,7 +124,7 @@ void FallibleStore::halt(const std::string& reason) {
     if (failed_ids_.empty()) return context().fail({0, "halt", reason.c_str(), nullptr, 0});
     context().note("it halts: " + reason);
     context().call.leaves = context().stays_member = true;
-    context().effects->notices.push_back({Notice::Kind::halt, reason});
+    context().effects->add_rare().notices.push_back({Notice::Kind::halt, reason});
 }
 
 }  // namespace whitewater::raft::guest

@@ -140,7 +140,8 @@ void Guest::accept(const Propose& proposal) {
     context_->effects->proposed = Proposed{Proposed::Answer::later, {}, nobody};
     if (!context_->has_own_state())
         return accept(Event{WW_PROPOSE, proposal.command, event_id(proposal.id)});
-    if (store_->is_recovering()) return context_->effects->refused.push_back({proposal.id, nobody});
+    if (store_->is_recovering())
+        return context_->effects->add_rare().refused.push_back({proposal.id, nobody});
     accept(Event{WW_REQUEST, proposal.command, event_id(proposal.id)});
 }
 
@@ -310,7 +311,7 @@ void Guest::end_call() {
     harness_->is_in_call = false;
     applier_->require_applied_entries();
     recorder_->require_awaited_saves();
-    if (context_->failure && context_->effects->notes.empty() &&
+    if (context_->failure && context_->effects->rare().notes.empty() &&
         !context_->adapter.has_files(context_->settings.options))
         throw ConsensusFailure(*context_->failure);
     if (context_->failure) return;
@@ -333,13 +334,13 @@ void Guest::conclude() {
     const MonotonicClock& clock = context_->clock;
     context_->observer.take(effects.observations);
     effects.durable = store_->durable();
-    effects.survives_disk_errors = store_->survives_errors();
-    effects.has_formed = context_->has_formed && !playback_->is_busy();
+    RareEffects& rare = effects.add_rare();
+    rare.survives_disk_errors = store_->survives_errors();
+    rare.has_formed = context_->has_formed && !playback_->is_busy();
     const bool has_work = playback_->is_busy() || store_->has_saved() || store_->has_failure() ||
                           !waiting_.empty() || applier_->is_early_snapshot_due() ||
                           playback_->has_unprocessed_commit();
-    effects.has_more =
-        context_->failure || (has_work && !playback_->is_blocked() && !effects.has_left);
+    rare.has_more = context_->failure || (has_work && !playback_->is_blocked() && !rare.has_left);
     effects.wants_snapshot = !has_work && applier_->wants_snapshot();
     effects.lease_end.reset();
     if (const std::int64_t end_us = playback_->lease_end_us(); end_us != 0)

@@ -83,7 +83,7 @@ class Guest final : public Consensus {
     std::string stacks() const override;
     const void* started_server() const override;
 
-    // Not used: Effects::applied says what to apply.
+    // Not used: RareEffects::applied says what to apply.
     Committed committed(Index index) const override;
 
   private:

@@ -280,7 +280,7 @@ void Harness::add_functions_for_files() {
     });
     receive<&ww_harness::warn>([](ww_harness* harness, const char* sentence) {
         perform(harness, "warn", {}, [&](Guest& guest) {
-            guest.context_->effects->notices.push_back(
+            guest.context_->effects->add_rare().notices.push_back(
                 {Notice::Kind::warning, text_or_empty(sentence)});
         });
     });

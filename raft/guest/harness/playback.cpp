@@ -48,7 +48,8 @@ void Playback::play() {
     if (is_busy()) return;
     context_.disk.compact(applier_.applied());
     // The server's process ends only after all other actions of the call.
-    bool& ends = context_.stays_member ? context_.effects->exits : context_.effects->has_left;
+    RareEffects& rare = context_.effects->add_rare();
+    bool& ends = context_.stays_member ? rare.exits : rare.has_left;
     ends = context_.call.leaves && !context_.failure;
 }
 
@@ -89,7 +90,7 @@ void Playback::place_commands(RecordedCall::Part changes) {
         if (!is_command || change.entry.index <= log.base().index || !log.matches(change.entry))
             continue;
         const ByteView command = Disk::data_of(log.at(change.entry.index));
-        context_.effects->placed.push_back(
+        context_.effects->add_rare().placed.push_back(
             {change.entry, append(command, context_.effects->bytes)});
     }
 }
@@ -111,7 +112,8 @@ void Playback::play(const RecordedCall::Restoring& restoring) {
 
 void Playback::play(const RecordedCall::Applying& applying) {
     for (std::size_t i = applying.entries.begin; i < applying.entries.end; ++i) {
-        Applied& entry = context_.effects->applied.emplace_back(context_.call.applied[i]);
+        Applied& entry =
+            context_.effects->add_rare().applied.emplace_back(context_.call.applied[i]);
         context_.reporter.relies_on(played_, entry.entry.index);
         if (entry.kind == EntryKind::command) entry.command = copy_out(entry.command);
     }
@@ -120,8 +122,8 @@ void Playback::play(const RecordedCall::Applying& applying) {
 // Passes on an answer or an observation of the guest's own state machine, and adds the ID of its
 // entry to an answer. An adapter may answer before it saves, so that term is known only now.
 void Playback::play(const RecordedCall::Saying& saying) {
-    auto* answer = std::get_if<OwnAnswer>(
-        &context_.effects->said.emplace_back(std::move(context_.call.said[saying.position])));
+    auto* answer = std::get_if<OwnAnswer>(&context_.effects->add_rare().said.emplace_back(
+        std::move(context_.call.said[saying.position])));
     if (answer == nullptr) return;
     const Index index = std::exchange(answer->entry, {}).index;
     const Log& log = context_.disk.log();

@@ -86,7 +86,9 @@ class Playback {
     void play(const RecordedCall::Restoring& restoring);
     void play(const RecordedCall::Applying& applying);
     void play(const RecordedCall::Saying& saying);
-    void play(const Refused& refused) const { context_.effects->refused.push_back(refused); }
+    void play(const Refused& refused) const {
+        context_.effects->add_rare().refused.push_back(refused);
+    }
     void play(const ReadAnswer& answer) const { context_.effects->reads.push_back(answer); }
     void play(const RecordedCall::Reporting& reporting);
     void place_commands(RecordedCall::Part changes);

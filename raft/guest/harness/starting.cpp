@@ -62,7 +62,7 @@ ww_start start_from_settings(const Context& context) {
 // learners. The checks would then blame the library for counting them.
 void warn_of_promoted_learners(const Context& context) {
     if ((reported_members(context).voters() & context.settings.learners).is_empty()) return;
-    context.effects->notices.push_back(
+    context.effects->add_rare().notices.push_back(
         {Notice::Kind::warning,
          "its first status has a learner as a voter; let only those of "
          "ww_start.members vote that have `voter` set"});
@@ -99,7 +99,7 @@ void Guest::start(LocalTime now, const DiskImage& disk, Effects& effects) {
         // If this process ends, the simulator sends this envelope to each other server, as a kernel
         // resets the connections of a dead process.
         Envelope{context.settings.incarnation, 0, {}, MessageKind::other}.write(effects.bytes);
-        effects.farewell = {0, Envelope::size};
+        effects.add_rare().farewell = {0, Envelope::size};
     }
     CHECK(context.machine != nullptr || !context.has_own_state(), "there is no state machine");
     applier_ = context.has_own_state() ? std::make_unique<OwnState>(context)

@@ -93,7 +93,7 @@ bool OwnStore::may_play(const RecordedCall::Action& action) const {
     if (context().failure) return false;
     const auto* saving = std::get_if<RecordedCall::Saving>(&action);
     return saving == nullptr || saving->stage == SavingStage::file ||
-           context().effects->file_changes.empty();
+           context().effects->rare().file_changes.empty();
 }
 
 void OwnStore::play(std::size_t position, const RecordedCall::Saving& saving) {
@@ -130,7 +130,7 @@ void OwnStore::change_file(const ww_file_change& given) {
     if (change.is_sync() && change.ticket != 0) ++open_syncs_;
     defer(SavingStage::file, {}, [this, played = std::move(change)]() mutable {
         awaits_sync_ = played.is_sync() && played.ticket == 0;
-        context().effects->file_changes.push_back(std::move(played));
+        context().effects->add_rare().file_changes.push_back(std::move(played));
     });
 }
 
@@ -187,7 +187,7 @@ bool OwnStore::take_cuts() {
 }
 
 void OwnStore::note_undetectable_loss() {
-    context().effects->notices.push_back(
+    context().effects->add_rare().notices.push_back(
         {Notice::Kind::undetectable_loss, fmt::format("what the store of {} lacks after {}",
                                                       name_of(context().settings.self), damage_)});
 }
@@ -235,7 +235,8 @@ void OwnStore::halt(const std::string& reason) {
         notice = {Notice::Kind::halt_after_damage,
                   fmt::format("the halt of {} with '{}' after {}", name_of(context().settings.self),
                               reason, damage_)};
-    defer(SavingStage::other, {}, [this, notice] { context().effects->notices.push_back(notice); });
+    defer(SavingStage::other, {},
+          [this, notice] { context().effects->add_rare().notices.push_back(notice); });
 }
 
 // Counts a failed append. A single one may follow from a disk error, or from a race that the

@@ -141,7 +141,7 @@ void report_hidden_log_status(const ww_status& status, Context& context, Applier
     observer.commit(commit, context.disk.log(), {});
     if (applied != applier.applied())
         // The entries are hidden, so one no-op stands for all that the server has applied.
-        context.effects->applied.push_back({{{}, applied}, EntryKind::noop, {}});
+        context.effects->add_rare().applied.push_back({{{}, applied}, EntryKind::noop, {}});
     applier.jump_to(applied);
 
     // If n1 bootstraps alone, that doesn't remove n2 and n3. Restarts and spares come later.

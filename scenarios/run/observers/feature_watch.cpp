@@ -126,15 +126,15 @@ class FeatureWatch::ReportingServer final : public raft::Consensus {
     void note(const raft::Effects& effects, const raft::Input* input = nullptr) {
         watch_.timers_[settings_.self.value].note(settings_, now_, input, effects);
         if (effects.lease_end) watch_.worked_.set(leases);
-        if (!effects.stalls.empty()) watch_.has_seen_stall_ = true;
-        if (!effects.file_changes.empty()) watch_.note_further(feature_names::files);
+        if (!effects.rare().stalls.empty()) watch_.has_seen_stall_ = true;
+        if (!effects.rare().file_changes.empty()) watch_.note_further(feature_names::files);
         // n1 keeps its whole log beside its snapshot, so the checkers don't hear that it starts
         // from that snapshot. But no other server can have sent it one yet.
         if (effects.restore && !has_heard_from_peer_)
             watch_.note_further(feature_names::snapshot_restarts);
         for (const raft::ReadAnswer& answer : effects.reads)
             if (is_served(answer)) note_served_read();
-        for (const auto& report : effects.said)
+        for (const auto& report : effects.rare().said)
             if (const auto* item = std::get_if<raft::SequenceItem>(&report)) note_report(*item);
         for (const raft::Observation& observation : effects.observations) {
             if (observation.kind == ObservationKind::snapshot_taken) watch_.worked_.set(snapshots);
@@ -285,7 +285,7 @@ void TimerWatch::note(const raft::Settings& settings, LocalTime now, const raft:
     if (std::get_if<Packet>(input) != nullptr) has_heard = true;
     syncs += static_cast<int>(effects.syncs.size());
     if (std::get_if<Synced>(input) != nullptr) --syncs;
-    for (const FileChange& change : effects.file_changes) syncs += change.is_sync() ? 1 : 0;
+    for (const FileChange& change : effects.rare().file_changes) syncs += change.is_sync() ? 1 : 0;
     // n1 and n2 rightly begin an election every 20 ms if they are asked to hand over that often.
     if (std::get_if<TransferLeadership>(input) != nullptr) early_elections = 0;
     for (const Observation& observation : effects.observations) {

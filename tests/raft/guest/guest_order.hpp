@@ -67,7 +67,7 @@ class GuestOrder : public ::testing::Test, StateMachine {
         std::string story;
         guest_->step(now, input, effects_);
         tell(story);
-        while (effects_.has_more) {
+        while (effects_.rare().has_more) {
             guest_->resume(effects_);
             tell(story);
         }
@@ -113,9 +113,9 @@ class GuestOrder : public ::testing::Test, StateMachine {
             else
                 add(message.precedes_save ? "send early" : "send");
         }
-        for (const Applied& applied : effects_.applied)
+        for (const Applied& applied : effects_.rare().applied)
             add(fmt::format("apply {}", applied.entry.index.value));
-        if (effects_.has_left) add("leave");
+        if (effects_.rare().has_left) add("leave");
     }
 
     static std::string words_for(const Observation& seen) {

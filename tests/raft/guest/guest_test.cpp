@@ -147,7 +147,7 @@ TEST_F(GuestTest, HidesARoleUntilItsBlockingSaveIsDurable) {
     end_sync();
     EXPECT_TRUE(observed(ObservationKind::role_changed));
     EXPECT_EQ(effects_.messages.size(), 1U);
-    ASSERT_TRUE(effects_.has_more);
+    ASSERT_TRUE(effects_.rare().has_more);
     guest_->resume(effects_);
     EXPECT_EQ(script_.calls.size(), 3U);
 }
@@ -208,9 +208,9 @@ TEST_F(GuestTest, AppliesEachCommandInOrder) {
         harness.apply(&harness, 2, {"b", 1});
     };
     step(packet_from(2));
-    ASSERT_EQ(effects_.applied.size(), 2U);
-    EXPECT_EQ(effects_.applied[1].entry, (EntryId{{1}, {2}}));
-    EXPECT_EQ(as_text(effects_.view(effects_.applied[1].command)), "b");
+    ASSERT_EQ(effects_.rare().applied.size(), 2U);
+    EXPECT_EQ(effects_.rare().applied[1].entry, (EntryId{{1}, {2}}));
+    EXPECT_EQ(as_text(effects_.view(effects_.rare().applied[1].command)), "b");
 }
 
 TEST_F(GuestTest, AcceptsACommandThatIsAppliedBeforeItIsSaved) {
@@ -220,7 +220,7 @@ TEST_F(GuestTest, AcceptsACommandThatIsAppliedBeforeItIsSaved) {
         Script::append(harness, 1, 1, 1, "a");
     };
     step(packet_from(2));
-    EXPECT_EQ(effects_.applied.size(), 1U);
+    EXPECT_EQ(effects_.rare().applied.size(), 1U);
 }
 
 TEST_F(GuestTest, ReadsAnOlderVersionOfAStruct) {

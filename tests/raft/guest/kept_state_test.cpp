@@ -249,9 +249,9 @@ class GuestThatAppliesLate : public ::testing::Test {
     std::string step(const raft::Input& input) {
         std::string applied;
         for (guest_.step(LocalTime{2}, input, effects_);; guest_.resume(effects_)) {
-            for (const raft::Applied& command : effects_.applied)
+            for (const raft::Applied& command : effects_.rare().applied)
                 applied += std::to_string(command.entry.index.value);
-            if (!effects_.has_more) return applied;
+            if (!effects_.rare().has_more) return applied;
         }
     }
 

@@ -24,8 +24,9 @@ struct ScriptedGuest : StateMachine {
     // Returns the number of commands that the step has applied.
     std::size_t step(const Input& input, Duration time) {
         guest->step(LocalTime{time.us}, input, effects);
-        std::size_t applied = effects.applied.size();
-        for (; effects.has_more; applied += effects.applied.size()) guest->resume(effects);
+        std::size_t applied = effects.rare().applied.size();
+        for (; effects.rare().has_more; applied += effects.rare().applied.size())
+            guest->resume(effects);
         return applied;
     }
 

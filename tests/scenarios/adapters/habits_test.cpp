@@ -86,7 +86,7 @@ class Leaves : public Ours {
             if (seen.kind == raft::ObservationKind::configured)
                 is_removed_ = !seen.configuration.members().contains(self());
             if (seen.kind == raft::ObservationKind::role_changed && is_removed_)
-                effects.has_left = true;
+                effects.add_rare().has_left = true;
         }
     }
 
