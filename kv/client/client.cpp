@@ -49,7 +49,7 @@ Key Client::key() const {
         .with(attempts_);
 }
 
-void Client::submit(Task task) {
+void Client::submit(Task&& task) {
     if (settings_.uses_transactions)
         if (const auto same = as_transaction(task.request)) task.transaction = encode(*same);
     queue_.push_back(std::move(task));
@@ -215,14 +215,14 @@ void Client::give_up() {
 }
 
 void Client::finish(const OperationResult& result) {
-    const Task task = std::move(queue_.front());
+    const auto done = std::move(queue_.front().done);
     machine_.set_timer(LocalTime::never());
     if (result.ending != OperationResult::Ending::answered) leader_ = nobody;
-    listener_.on_result(machine_.id(), task, result);
+    listener_.on_result(machine_.id(), queue_.front(), result);
     // `done` may submit or abandon operations, so first remove this one and start the next.
     queue_.pop_front();
     if (!queue_.empty()) begin();
-    if (task.done) task.done(result);
+    if (done) done(result);
 }
 
 }  // namespace whitewater::kv

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
 #include <optional>
 #include <string>
 
 #include "kv/store/command.hpp"
+#include "sim/base/fifo.hpp"
 #include "sim/base/prng.hpp"
 #include "sim/interface/process.hpp"
 
@@ -79,7 +79,7 @@ class Client : public sim::Process {
     void timer_fired() override;
     void synced(std::uint8_t, sim::Ticket, sim::SyncResult) override {}
 
-    void submit(Task task);
+    void submit(Task&& task);
     // Tells the client whom it can ask after a membership change, as a directory would (§6.1).
     void use_servers(NodeSet servers) { settings_.servers = servers; }
     void use_readers(NodeSet readers) { settings_.readers = readers; }
@@ -107,7 +107,7 @@ class Client : public sim::Process {
     sim::Machine& machine_;
     ClientListener& listener_;
     ClientSettings settings_;
-    std::deque<Task> queue_;  // the front is the current operation
+    Fifo<Task> queue_;  // the front is the current operation
     std::uint64_t sequence_ = 0;
     std::uint32_t session_ = 0;
     std::uint32_t attempts_ = 0;  // of the current operation

@@ -142,8 +142,9 @@ std::uint32_t Cluster::add_probe_client() {
     return max_clients;
 }
 
-void Cluster::step() {
-    note_failures([this] { world_.step(); });
+void Cluster::step(const sim::Horizon& horizon) {
+    horizon_ = departed_.is_empty() ? horizon : sim::Horizon();
+    note_failures([this] { world_.step(horizon_); });
 }
 
 // -- Reports of servers ---------------------------------------------------------------------------
@@ -159,19 +160,36 @@ bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
            elected_at_ == world_.now() && view(said.node).role == raft::Role::leader;
 }
 
-void Cluster::on_observation(const raft::Observation& said) {
-    if (said.kind == raft::ObservationKind::commit_advanced) note_commit(said.entry.index);
-    if (look_at_brief_leader_ && ends_brief_leadership(said)) look_at_brief_leader_();
+// Nearly all observations are about a single entry or write, and need only the trace, the view, and
+// the checkers.
+[[gnu::flatten]] void Cluster::on_observation(const raft::Observation& said) {
+    const bool is_about_cluster = Membership::cares_about(said.kind);
+    if (is_about_cluster) look_before(said);
     ++changes_;
     const sim::Seq event = emitter_.emit(said);
-    ServerView& view = views_[said.node];
-    if (world_.recorder().is_tracing()) {
-        const ServerState before = view;
+    if (world_.recorder().is_tracing())
+        follow_with_facts(said);
+    else
         views_.follow(said);
-        emitter_.emit_change(said.node, before, view);
-    } else {
-        views_.follow(said);
-    }
+    if (said.role == raft::Role::pre_candidate) has_seen_pre_vote_ = true;
+    if (is_about_cluster) follow_leaders_and_members(said);
+    if (settings_.observer != nullptr) settings_.observer->on_observation(said);
+    safety_.observe(said, world_.now(), event);
+    if (safety_.findings().all().size() != violations_reported_) report_new_violations();
+}
+
+[[gnu::noinline]] void Cluster::look_before(const raft::Observation& said) {
+    if (said.kind == raft::ObservationKind::commit_advanced) note_commit(said.entry.index);
+    if (look_at_brief_leader_ && ends_brief_leadership(said)) look_at_brief_leader_();
+}
+
+[[gnu::noinline]] void Cluster::follow_with_facts(const raft::Observation& said) {
+    const ServerState before = views_[said.node];
+    views_.follow(said);
+    emitter_.emit_change(said.node, before, views_[said.node]);
+}
+
+[[gnu::noinline]] void Cluster::follow_leaders_and_members(const raft::Observation& said) {
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
         if (last_elected_ != nobody && last_elected_ != said.node)
@@ -181,18 +199,14 @@ void Cluster::on_observation(const raft::Observation& said) {
         last_led_ = std::max(last_led_, said.term);
         if (notified_ != nullptr) world_.call_at(world_.now(), *notified_, 0);
     }
-    if (said.role == raft::Role::pre_candidate) has_seen_pre_vote_ = true;
-    if (Membership::cares_about(said.kind) && membership_.follow(said, view)) {
-        unsettled_at_ = world_.now();
-        members_changed();
-    }
-    if (settings_.observer != nullptr) settings_.observer->on_observation(said);
-    safety_.observe(said, world_.now(), event);
-    if (safety_.findings().all().size() != violations_reported_) report_new_violations();
+    if (!membership_.follow(said, views_[said.node])) return;
+    unsettled_at_ = world_.now();
+    members_changed();
 }
 
-void Cluster::report_new_violations() {
+[[gnu::noinline]] void Cluster::report_new_violations() {
     const std::vector<raft::Violation>& found = safety_.findings().all();
+    if (found.size() != violations_reported_) end_stretch();
     violations_reported_ = std::min(violations_reported_, found.size());  // some were excused
     for (; violations_reported_ < found.size(); ++violations_reported_) {
         const raft::Violation& violation = found[violations_reported_];
@@ -223,6 +237,7 @@ void Cluster::on_proposed(NodeId node, raft::EntryId entry, const Command& comma
 
 void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& command,
                          Store::Taken taken) {
+    if (!operations_.is_first_to_apply(entry.index)) return;
     const std::optional<std::uint64_t> again =
         operations_.applied(entry, command, taken, world_.now());
     if (!again.has_value()) return;
@@ -266,6 +281,11 @@ void Cluster::on_election_due(NodeId node, LocalTime due) {
     const ServerState before = view;
     view.deadline = deadline;
     emitter_.emit_change(node, before, view);
+}
+
+void Cluster::on_left(NodeId node) {
+    departed_.insert(node);
+    end_stretch();
 }
 
 void Cluster::on_snapshot(std::uint64_t size) {
@@ -315,7 +335,6 @@ void Cluster::abandon_operations() {
 
 void Cluster::on_invoke(NodeId client, const Task& task) {
     ++changes_;
-    operations_.prefetch(task.op);
     emitter_.emit_invoke(client, task);
     operations_.invoked(client, task, world_.now());
 }

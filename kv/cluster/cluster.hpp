@@ -72,8 +72,10 @@ class Cluster final : public ReplicaListener, public ClientListener {
     sim::World& world() { return world_; }
     const sim::World& world() const { return world_; }
 
-    // Executes the world's next event, and notes failures.
-    void step();
+    // Executes the world's next event, and notes failures. Goes on up to the horizon, unless a
+    // check has found something, a server has departed, or somebody has called end_stretch().
+    void step(const sim::Horizon& horizon = {});
+    void end_stretch() { horizon_ = {}; }
     // Calls `act`, which may start or stop servers. If a CHECK or the consensus of a server fails,
     // notes that.
     template <class Act>
@@ -218,7 +220,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void on_lease(NodeId node, std::optional<LocalTime> end) override;
     void on_snapshot(std::uint64_t size) override;
     void on_stopped(NodeId node) override;
-    void on_left(NodeId node) override { departed_.insert(node); }
+    void on_left(NodeId node) override;
     void on_formed(NodeId node) override { formed_.insert(node); }
     void on_stall(NodeId node, Duration duration) override { emitter_.emit_stall(node, duration); }
     void on_notice(const raft::Notice& notice) override;
@@ -240,6 +242,9 @@ class Cluster final : public ReplicaListener, public ClientListener {
     bool has_settled() const;
     void note_commit(raft::Index index);
     bool ends_brief_leadership(const raft::Observation& said) const;
+    void look_before(const raft::Observation& said);
+    void follow_with_facts(const raft::Observation& said);
+    void follow_leaders_and_members(const raft::Observation& said);
     void members_changed();
     void report_replaced(NodeId node);
     void note_start(const raft::Settings& start);
@@ -286,6 +291,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     std::vector<std::pair<raft::Index, Time>> commit_times_;
     std::unique_ptr<ForcedCluster> forced_;  // null until a cluster is forced
     std::any run_memo_;
+    sim::Horizon horizon_;
     bool is_ending_ = false;
     // After the members above, which its processes use, so it is destroyed before them.
     sim::World world_;

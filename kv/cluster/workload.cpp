@@ -3,6 +3,8 @@
 
 #include <fmt/compile.h>
 
+#include <array>
+
 #include "sim/base/check.hpp"
 
 namespace whitewater::kv {
@@ -10,7 +12,8 @@ namespace whitewater::kv {
 std::string key_name(std::uint64_t ordinal) {
     constexpr std::string_view short_names = "wxyz";
     if (ordinal < short_names.size()) return std::string(short_names.substr(ordinal, 1));
-    return fmt::format(FMT_COMPILE("k{}"), ordinal);
+    std::array<char, 24> name;
+    return {name.data(), fmt::format_to(name.data(), FMT_COMPILE("k{}"), ordinal)};
 }
 
 Workload::Workload(Cluster& cluster, WorkloadSettings settings)
@@ -55,19 +58,17 @@ void Workload::act(std::uint64_t slot) {
 
 void Workload::issue(Worker& worker) {
     const Key key = operation_.with(worker.client).with(++worker.count);
-    Task task;
-    task.op = OperationId{key.with("id").bits() | 1};
-    task.request = draw(worker, key);
-    task.via = settings_.via;
+    const OperationKind kind = draw_kind(key);
     const auto slot = static_cast<std::uint32_t>(&worker - workers_.data());
     // The captures are small enough that std::function doesn't allocate.
-    task.done = [this, slot, kind = task.request.kind](const OperationResult& result) {
+    const auto done = [this, slot, kind](const OperationResult& result) {
         note_answer(workers_[slot], kind, result);
         think(workers_[slot]);
     };
     worker.is_waiting = true;
-    ++issued_;
-    cluster_.submit(worker.client, std::move(task));
+    if (++issued_ == settings_.operations) cluster_.end_stretch();
+    cluster_.submit(worker.client, {OperationId{key.with("id").bits() | 1},
+                                    request(worker, kind, key), settings_.via, done});
 }
 
 void Workload::note_answer(Worker& worker, OperationKind kind, const OperationResult& result) {
@@ -82,35 +83,28 @@ void Workload::note_answer(Worker& worker, OperationKind kind, const OperationRe
     if (saw_value) worker.last_read = *result.response.value;
 }
 
-// A cas expects the value that the client last read, so that some of them succeed.
-Request Workload::draw(Worker& worker, Key key) const {
+OperationKind Workload::draw_kind(Key key) const {
     auto at = static_cast<std::int64_t>(uniform(key.with("kind"), 0, Ratio::one - 1));
-    OperationKind kind = settings_.mix.back().kind;
     for (const WorkloadSettings::Share& share : settings_.mix) {
-        if (at < share.share.ppm) {
-            kind = share.kind;
-            break;
-        }
+        if (at < share.share.ppm) return share.kind;
         at -= share.share.ppm;
     }
-    const std::string name = key_name(uniform(key.with("key"), 1, settings_.keys));
-    const std::string value =
-        fmt::format(FMT_COMPILE("{}{}.{}"), settings_.tag, worker.client, worker.count);
-    switch (kind) {
-        case OperationKind::get:
-            return Request::get(name);
-        case OperationKind::put:
-            return Request::put(name, value);
-        case OperationKind::remove:
-            return Request::remove(name);
-        case OperationKind::append:
-            return Request::append(name, value + ";");
-        case OperationKind::cas:
-            return Request::cas(name, worker.last_read, value);
-        case OperationKind::call:  // no load has it
-            break;
-    }
-    return Request::get(name);
+    return settings_.mix.back().kind;
+}
+
+// A cas expects the value that the client last read, so that some of them succeed.
+Request Workload::request(const Worker& worker, OperationKind kind, Key key) const {
+    Request request{.kind = kind,
+                    .argument = {},
+                    .key = key_name(uniform(key.with("key"), 1, settings_.keys)),
+                    .expected = {}};
+    if (kind == OperationKind::get || kind == OperationKind::remove) return request;
+    std::array<char, 32> numbers;
+    char* end = fmt::format_to(numbers.data(), FMT_COMPILE("{}.{}"), worker.client, worker.count);
+    if (kind == OperationKind::append) *end++ = ';';
+    request.argument.append(settings_.tag).append(numbers.data(), end);
+    if (kind == OperationKind::cas) request.expected = worker.last_read;
+    return request;
 }
 
 }  // namespace whitewater::kv

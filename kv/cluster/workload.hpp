@@ -44,6 +44,8 @@ class Workload : public sim::Actor {
     void stop() { is_stopped_ = true; }
     // Returns true if no more operations will be issued.
     bool is_over() const;
+    // It is over at this time at the latest. If it is over earlier, it ends the cluster's stretch.
+    Time ends() const { return ends_; }
     // Returns true if the load is over and its last operation has ended.
     bool is_done() const;
     std::uint64_t issued() const { return issued_; }
@@ -64,7 +66,8 @@ class Workload : public sim::Actor {
 
     void issue(Worker& worker);
     void think(Worker& worker);
-    Request draw(Worker& worker, Key key) const;
+    OperationKind draw_kind(Key key) const;
+    Request request(const Worker& worker, OperationKind kind, Key key) const;
     void note_answer(Worker& worker, OperationKind kind, const OperationResult& result);
 
     Cluster& cluster_;

@@ -79,21 +79,6 @@ std::string wrong_answer(const Operation& operation, const StoredValue& stored) 
                        describe(operation), describe(stored.value()));
 }
 
-constexpr std::size_t no_operation = std::numeric_limits<std::size_t>::max();
-
-// Guesses the index of each operation in `order`. The lookups have a loop of their own, so that
-// they don't wait for memory.
-std::vector<std::uint32_t> guess_indices(const History& history,
-                                         std::span<const OperationId> order) {
-    std::vector<std::uint32_t> indices(order.size());
-    constexpr std::size_t ahead = 16;
-    for (std::size_t at = 0; at < order.size(); ++at) {
-        if (at + ahead < order.size()) history.prefetch(order[at + ahead]);
-        indices[at] = static_cast<std::uint32_t>(history.guess_index(order[at]));
-    }
-    return indices;
-}
-
 bool has_answer(const Operation& operation) {
     const Outcome outcome = operation.response.outcome;
     return outcome != Outcome::unknown && outcome != Outcome::not_done;
@@ -104,16 +89,15 @@ bool has_answer(const Operation& operation) {
 std::optional<OrderDefect> verify_order(const History& history,
                                         std::span<const OperationId> order) {
     const std::vector<Operation>& operations = history.operations();
-    const std::vector<std::uint32_t> likely = guess_indices(history, order);
     std::vector<StoredValue> store(history.key_count(), StoredValue(history.initial()));
     std::vector<bool> placed(operations.size());
     std::size_t answered = 0;
+    std::size_t after_previous = 0;
     const Operation* latest_called = nullptr;
     for (std::size_t at = 0; at < order.size(); ++at) {
-        std::size_t index = likely[at];
-        if (index >= operations.size() || operations[index].id != order[at])
-            index = history.find(order[at]).value_or(no_operation);
-        if (index == no_operation) return OrderDefect{at, "the history has no such operation"};
+        const std::size_t index = history.index_near(order[at], after_previous);
+        if (index == History::nowhere) return OrderDefect{at, "the history has no such operation"};
+        after_previous = index + 1;
         const Operation& next = operations[index];
         if (placed[index]) return OrderDefect{at, describe(next) + " occurs twice"};
         placed[index] = true;

@@ -129,7 +129,7 @@ void OperationTracker::proposed(raft::EntryId entry, OperationId op) {
 
 std::optional<std::uint64_t> OperationTracker::applied(raft::EntryId entry, const Command& command,
                                                        Store::Taken taken, Time now) {
-    if (entry.index <= frontier_) return std::nullopt;
+    if (!is_first_to_apply(entry.index)) return std::nullopt;
     frontier_ = entry.index;
     const std::uint32_t operation = history_.index_of(command.op);
     if (taken != Store::Taken::executed || operation == linearizability::History::nowhere)

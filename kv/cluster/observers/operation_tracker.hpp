@@ -44,8 +44,6 @@ class OperationTracker {
 
     bool knows_effects() const { return knows_effects_; }
 
-    // Prefetches the memory that invoked() needs. Call it some time before.
-    void prefetch(OperationId op) const { history_.prefetch(op); }
     void invoked(NodeId client, const Task& task, Time now);
     // The client received a result. `event` records it in the trace.
     void resulted(const Task& task, const OperationResult& result, Time now, sim::Seq event);
@@ -59,6 +57,7 @@ class OperationTracker {
     // among the client's operations.
     std::optional<std::uint64_t> applied(raft::EntryId entry, const Command& command,
                                          Store::Taken taken, Time now);
+    bool is_first_to_apply(raft::Index index) const { return index > frontier_; }
 
     // Forgets what took effect, because a forced cluster applies its log from the beginning.
     void begin_again(NodeId reader, Time kept_until);

@@ -22,7 +22,7 @@ ServerState recovered_state(const Observation& said) {
 
 }  // namespace
 
-void ServerView::truncate(Index from) {
+[[gnu::noinline]] void ServerView::truncate(Index from) {
     log_.truncate(from);
     last = log_.last().index;
     durable = std::min(durable, last);
@@ -37,7 +37,8 @@ void ServerView::went_down() {
     writes_.clear();
 }
 
-void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& applied_log) {
+[[gnu::noinline]] void ServerView::load_snapshot(const Observation& said,
+                                                 const raft::TermRuns& applied_log) {
     const Index end = said.entry.index;
     if (said.peer != nobody)
         truncate(std::min(raft::TermRuns::first_difference(log_, applied_log), next(end)));
@@ -57,7 +58,7 @@ void ServerView::load_snapshot(const Observation& said, const raft::TermRuns& ap
     }
 }
 
-[[gnu::flatten]] void ServerViews::follow(const Observation& said) {
+void ServerViews::follow(const Observation& said) {
     if (said.kind == ObservationKind::applied && said.entry.index > applied_.last().index)
         applied_.extend(said.entry.term, said.entry.index);
     if (said.kind == ObservationKind::forced || said.kind == ObservationKind::snapshot_loaded)
@@ -110,13 +111,10 @@ void ServerView::follow(const Observation& said, const raft::TermRuns& applied_l
         case ObservationKind::persisting:
             writes_.push_back({said.token, last});
             break;
-        case ObservationKind::persisted: {
-            std::size_t done = 0;
-            while (done < writes_.size() && writes_[done].token <= said.token)
-                durable = std::max(durable, writes_[done++].last);
-            writes_.erase(writes_.begin(), writes_.begin() + static_cast<std::ptrdiff_t>(done));
+        case ObservationKind::persisted:
+            for (; !writes_.empty() && writes_.front().token <= said.token; writes_.pop_front())
+                durable = std::max(durable, writes_.front().last);
             break;
-        }
         case ObservationKind::vote_received:
         case ObservationKind::match_advanced:
         case ObservationKind::vote_sent:

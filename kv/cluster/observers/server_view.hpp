@@ -6,6 +6,7 @@
 
 #include "raft/interface/observation.hpp"
 #include "raft/invariants/safety/term_runs.hpp"
+#include "sim/base/fifo.hpp"
 
 namespace whitewater::kv {
 
@@ -52,7 +53,7 @@ class ServerView : public ServerState {
 
     raft::TermRuns log_;
     raft::Index inherited_;
-    std::vector<Write> writes_;  // by increasing token
+    Fifo<Write> writes_;  // by increasing token
 };
 
 // The views of all servers of a cluster.

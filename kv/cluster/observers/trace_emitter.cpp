@@ -20,52 +20,55 @@ sim::Record TraceEmitter::record(TraceKind kind, NodeId node) const {
 
 namespace {
 
-// Returns the event's field `b`. TraceKind documents its meaning for each kind.
-std::uint64_t field_b(const Observation& said) {
-    if (said.kind == ObservationKind::recovered) return said.entry.term.value;
-    const bool is_of_write =
-        said.kind == ObservationKind::persisting || said.kind == ObservationKind::persisted;
-    return is_of_write ? said.token.value : said.hash;
-}
-
 void add_members(const raft::Configuration& configuration, sim::DetailList& details) {
     details.add(TraceDetail::voters, configuration.new_voters())
         .add(TraceDetail::old_voters, configuration.old_voters())
         .add(TraceDetail::learners, configuration.learners());
 }
 
-[[gnu::noinline]] sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
-                                       sim::Recorder& recorder, sim::DetailList details = {}) {
+sim::Seq record_with(const raft::Configuration& configuration, sim::Record event,
+                     sim::Timeline& timeline, sim::DetailList details = {}) {
     add_members(configuration, details);
-    return recorder.record(std::move(event), details.view(), describe(configuration));
+    return timeline.record(std::move(event), details.view(),
+                           timeline.recorder.is_tracing() ? describe(configuration) : "");
 }
 
-// The members stay out of the fingerprint, so a run replays with an adapter that omits them.
-[[gnu::noinline]] sim::Seq record_snapshot(const raft::Configuration& configuration,
-                                           sim::Record event, sim::Recorder& recorder) {
-    const sim::Seq seq = recorder.record(std::move(event));
-    sim::DetailList details;
-    if (configuration != raft::Configuration()) add_members(configuration, details);
-    recorder.annotate(details.view());
-    return seq;
+// TraceKind documents the meaning of the fields for each kind.
+sim::Record event_of(const Observation& said) {
+    const bool is_of_write =
+        said.kind == ObservationKind::persisting || said.kind == ObservationKind::persisted;
+    return {.kind = static_cast<sim::Kind>(trace_kind(said.kind)),
+            .label = said.detail,
+            .node = said.node,
+            .peer = said.peer,
+            .term = is_about_entry(said.kind) ? said.entry.term.value : said.term.value,
+            .a = said.entry.index.value,
+            .b = is_of_write ? said.token.value : said.hash};
 }
 
 }  // namespace
 
-// This is the most frequent event. Inlining lets the compiler skip its empty fields.
-[[gnu::flatten]] sim::Seq TraceEmitter::emit(const Observation& said) {
-    sim::Record event = record(trace_kind(said.kind), said.node);
-    event.peer = said.peer;
-    event.term = is_about_entry(said.kind) ? said.entry.term.value : said.term.value;
-    event.a = said.entry.index.value;
-    event.b = field_b(said);
-    event.label = said.kind == ObservationKind::role_changed ? static_cast<std::uint8_t>(said.role)
-                                                             : said.detail;
-    if (said.kind == ObservationKind::configured) [[unlikely]]
-        return record_with(said.configuration, event, timeline_.recorder);
-    if (is_about_snapshot(said.kind)) [[unlikely]]
-        return record_snapshot(said.configuration, event, timeline_.recorder);
-    return timeline_.recorder.record(std::move(event));
+sim::Seq TraceEmitter::emit(const Observation& said) {
+    using enum ObservationKind;
+    const bool has_more = said.kind == recovered || said.kind == role_changed ||
+                          said.kind == configured || is_about_snapshot(said.kind);
+    return has_more ? emit_with_more(said) : timeline_.record(event_of(said));
+}
+
+// A snapshot's members stay out of the fingerprint, so a run replays with an adapter that omits
+// them.
+[[gnu::noinline]] sim::Seq TraceEmitter::emit_with_more(const Observation& said) {
+    sim::Record event = event_of(said);
+    if (said.kind == ObservationKind::configured)
+        return record_with(said.configuration, event, timeline_);
+    if (said.kind == ObservationKind::recovered) event.b = said.entry.term.value;
+    if (said.kind == ObservationKind::role_changed)
+        event.label = static_cast<std::uint8_t>(said.role);
+    const sim::Seq seq = timeline_.record(std::move(event));
+    sim::DetailList details;
+    if (is_about_snapshot(said.kind)) add_members(said.configuration, details);
+    timeline_.recorder.annotate(details.view());
+    return seq;
 }
 
 void TraceEmitter::emit_change(NodeId node, const ServerState& before, const ServerState& after) {
@@ -144,7 +147,7 @@ sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
     sim::Record event = record(TraceKind::members, nobody);
     event.term = committed.id.term.value;
     event.a = committed.id.index.value;
-    return record_with(committed.configuration, event, timeline_.recorder);
+    return record_with(committed.configuration, event, timeline_);
 }
 
 sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::QuorumSize size) {
@@ -152,7 +155,7 @@ sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::Quoru
     details.add(TraceDetail::of_voters, size.voters)
         .add(TraceDetail::to_elect, size.to_elect)
         .add(TraceDetail::to_commit, size.to_commit);
-    return record_with(first, record(TraceKind::members, nobody), timeline_.recorder, details);
+    return record_with(first, record(TraceKind::members, nobody), timeline_, details);
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,
@@ -196,7 +199,7 @@ void TraceEmitter::emit_traits(const raft::Configuration& first, const raft::Tra
     if (traits.has_own_state) details.add(TraceDetail::own_state, true);
     if (traits.hides_log) details.add(TraceDetail::hidden_log, true);
     if (!details.view().is_empty())
-        record_with(first, record(TraceKind::members, nobody), timeline_.recorder, details);
+        record_with(first, record(TraceKind::members, nobody), timeline_, details);
 }
 
 sim::Seq TraceEmitter::emit_converged() {

@@ -48,6 +48,7 @@ class TraceEmitter {
     sim::Seq emit_violation(raft::Check check, std::uint64_t ordinal, std::string_view text);
 
   private:
+    sim::Seq emit_with_more(const raft::Observation& said);
     sim::Record record(TraceKind kind, NodeId node) const;
 
     sim::Timeline& timeline_;

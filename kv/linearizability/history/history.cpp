@@ -101,7 +101,7 @@ void History::reserve(std::size_t count) {
 
 std::size_t History::invoke(OperationId id, NodeId client, const RequestView& request, Time now) {
     CHECK(id.value != 0, "0 is not the ID of an operation");
-    CHECK(index_of(id) == nowhere, "operation {} was called twice", id.value);
+    CHECK(recall(id) == nowhere, "operation {} was called twice", id.value);
     Operation operation;
     operation.id = id;
     operation.client = client;
@@ -116,12 +116,9 @@ std::size_t History::invoke(OperationId id, NodeId client, const RequestView& re
     operation.call_time = now;
     operation.is_final = are_final_;
     const std::size_t index = operations_.size();
-    if (has_counted_ids_ && id.value != index + 1) stop_counting_ids();
-    if (!has_counted_ids_) {
-        const std::uint64_t hash = mix(id.value);
-        index_of_.insert(hash, static_cast<std::uint32_t>(index));
-        recent_[hash % recent_count] = {id, static_cast<std::uint32_t>(index)};
-    }
+    has_counted_ids_ = has_counted_ids_ && id.value == index + 1;
+    if (!has_counted_ids_)
+        recent_[mix(id.value) % recent_count] = {id, static_cast<std::uint32_t>(index)};
     // Doubling would write twice as much new memory as the history needs, which is a tenth of a
     // long run. Pages that stay unused cost nothing.
     if (index == operations_.capacity()) operations_.reserve(std::max<std::size_t>(64, index * 8));
@@ -165,24 +162,23 @@ std::string History::when(Time time) const {
     return clock_ == Clock::lines ? fmt::format("line {}", time.us) : to_text(time);
 }
 
-void History::prefetch(OperationId id) const {
-    index_of_.prefetch(mix(id.value));
-}
-
-std::size_t History::guess_index(OperationId id) const {
-    if (has_counted_ids_) return index_by_count(id);
-    return index_of_.find(mix(id.value), [](std::uint32_t) { return true; });
-}
-
-void History::stop_counting_ids() {
-    has_counted_ids_ = false;
-    for (std::size_t i = 0; i < operations_.size(); ++i)
-        index_of_.insert(mix(operations_[i].id.value), static_cast<std::uint32_t>(i));
-}
-
-std::uint32_t History::index_among_all(OperationId id) const {
-    return index_of_.find(mix(id.value),
-                          [&](std::uint32_t known) { return operations_[known].id == id; });
+std::uint32_t History::index_near(OperationId id, std::size_t guess) const {
+    if (has_counted_ids_) return recall(id);
+    constexpr std::size_t farthest = 64;
+    for (std::size_t distance = 0; distance < farthest; ++distance)
+        for (const std::size_t index : {guess + distance, guess - distance - 1})
+            if (index < size() && operations_[index].id == id)
+                return static_cast<std::uint32_t>(index);
+    const auto look_up = [this](OperationId sought) {
+        return index_of_.find(mix(sought.value),
+                              [&](std::uint32_t known) { return operations_[known].id == sought; });
+    };
+    while (index_of_.size() < size()) {
+        const OperationId next = operations_[index_of_.size()].id;
+        CHECK(look_up(next) == nowhere, "operation {} was called twice", next.value);
+        index_of_.insert(mix(next.value), static_cast<std::uint32_t>(index_of_.size()));
+    }
+    return look_up(id);
 }
 
 // Returns the number of `key`. The caller is about to add an operation on it.

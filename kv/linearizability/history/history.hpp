@@ -198,15 +198,11 @@ class History {
     // event.
     static constexpr std::uint32_t nowhere = CompactProbeTable::absent;
     std::uint32_t index_of(OperationId id) const {
-        if (has_counted_ids_) return id.value - 1 < size() ? index_by_count(id) : nowhere;
-        const Recent& recent = recent_[mix(id.value) % recent_count];
-        return recent.id == id && id.value != 0 ? recent.index : index_among_all(id);
+        const std::uint32_t index = recall(id);
+        return index != nowhere ? index : index_near(id, size());
     }
-    // Guesses the index of `id` from its hash alone. The result is meaningless if `id` is not in
-    // the history. This doesn't read the operation and, after an early prefetch(id), doesn't wait
-    // for memory.
-    std::size_t guess_index(OperationId id) const;
-    void prefetch(OperationId id) const;
+    // Does the same, and is fastest if `guess` is off by only a few operations.
+    std::uint32_t index_near(OperationId id, std::size_t guess) const;
 
     // Returns how many operations have neither completed nor been abandoned.
     std::size_t open_count() const { return open_count_; }
@@ -224,11 +220,13 @@ class History {
     };
     static constexpr std::size_t recent_count = 256;
 
-    static std::uint32_t index_by_count(OperationId id) {
-        return static_cast<std::uint32_t>(id.value - 1);
+    // Returns `nowhere` unless the index follows from the ID, or is in that cache.
+    std::uint32_t recall(OperationId id) const {
+        if (has_counted_ids_)
+            return id.value - 1 < size() ? static_cast<std::uint32_t>(id.value - 1) : nowhere;
+        const Recent& recent = recent_[mix(id.value) % recent_count];
+        return recent.id == id && id.value != 0 ? recent.index : nowhere;
     }
-    void stop_counting_ids();
-    std::uint32_t index_among_all(OperationId id) const;
     std::size_t open_index(OperationId id) const;
     std::uint32_t number_of(std::string_view key);
 
@@ -240,7 +238,8 @@ class History {
     std::shared_ptr<SharedTexts> texts_ = std::make_shared<SharedTexts>();
     std::vector<bool> open_;       // by index in operations_
     bool has_counted_ids_ = true;  // the IDs are 1, 2, 3, and so on, so no search is necessary
-    CompactProbeTable index_of_;   // otherwise: ID -> index in operations_
+    // Otherwise: ID -> index in operations_. Only a search that needs it brings it up to date.
+    mutable CompactProbeTable index_of_;
     std::vector<Recent> recent_ = std::vector<Recent>(recent_count);
     ProbeTable keys_;                       // key -> its number
     std::vector<std::uint32_t> first_use_;  // by key number: index in operations_
