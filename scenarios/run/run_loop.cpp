@@ -24,6 +24,9 @@ constexpr Duration aftermath = seconds(10);
 // that duplicates them lets that grow without bound.
 constexpr std::uint64_t events_of_aftermath = 500'000;
 
+// The run looks for an interruption whenever the world's steps are a multiple of this.
+constexpr std::uint64_t steps_between_looks = 1'024;
+
 }  // namespace
 
 RunLoop::RunLoop(const Scenario& scenario, const RunOptions& options)
@@ -85,7 +88,7 @@ bool RunLoop::run_steps(const Predicate& is_enough, Time wake) {
             add_limit_exceeded(limit_of_steps_);
             break;
         }
-        advance(std::min(steps_.wakes_at(), std::min(wake, limit_of_steps_)));
+        advance(std::min({steps_.wakes_at(), wake, limit_of_steps_}), steps_.asleep_until());
     }
     have_steps_ended_ = true;
     return false;
@@ -175,16 +178,31 @@ void RunLoop::advance_steps() {
     differences_.note(cluster_);
 }
 
-// Executes the next event, or advances the time to `wake` if that comes first.
-void RunLoop::advance(Time wake) {
+// Returns the bounds within which is_finished() stays false, and no callback is due.
+sim::Horizon RunLoop::horizon(Time end) const {
+    const sim::World& world = cluster_.world();
+    if (end <= world.now() || options_.watch) return {};
+    sim::Horizon horizon = limits_.horizon(world);
+    horizon.time = end;
+    horizon.steps = std::min(horizon.steps, (world.steps() | (steps_between_looks - 1)) + 1);
+    if (options_.abort) horizon.steps = std::min(horizon.steps, options_.abort->steps);
+    if (const raft::Violation* broken = cluster_.first_property()) {
+        horizon.time = std::min(end, broken->at + aftermath);
+        horizon.events = std::min(horizon.events, broken->event + events_of_aftermath);
+    } else if (may_storm()) {
+        horizon.events = std::min(horizon.events, fewest_events_of_storm);
+    }
+    return horizon;
+}
+
+// Executes the next event, or advances the time to `wake` if that comes first. It may go on with
+// further events until `asleep_until`, because the caller wouldn't act on them.
+void RunLoop::advance(Time wake, Time asleep_until) {
     sim::World& world = cluster_.world();
-    limits_.note_time(world);
-    const Time next = world.next_event();
-    activity_.now = std::min(next, wake);
-    if (next <= wake)
-        cluster_.step();
+    if (world.next_event() <= wake)
+        cluster_.step(horizon(std::min(wake, asleep_until)));
     else
-        world.advance_to(wake);
+        world.advance_to(activity_.now = wake);
     differences_.note(cluster_);
     if (!cluster_.departed().is_empty()) steps_.administrator().restart_members();
     activity_.steps = world.steps();
@@ -215,7 +233,7 @@ bool RunLoop::is_storm() {
     const std::uint64_t events = cluster_.world().recorder().last();
     if (events < fewest_events_of_storm) [[likely]]
         return false;
-    if (!scenario_.source.is_random && !scenario_.source.has_storm_limit) return false;
+    if (!may_storm()) return false;
     if (was_ended_by_storm(result_)) return true;
     const Time now = cluster_.world().now();
     const auto heartbeats = static_cast<std::uint64_t>(now.us / scenario_.setup.raft.heartbeat.us);
@@ -242,7 +260,7 @@ bool RunLoop::is_finished() {
 }
 
 bool RunLoop::is_interrupted() {
-    const bool is_due = cluster_.world().steps() % 1'024 == 0;
+    const bool is_due = cluster_.world().steps() % steps_between_looks == 0;
     if (!is_due || !options_.is_interrupted || !options_.is_interrupted()) return false;
     add(Verdict::interrupted, "interrupted.by_user",
         fmt::format("interrupted at {}", to_text(cluster_.world().now())));
@@ -287,7 +305,7 @@ void RunLoop::check_calm() {
         const Time end = cluster_.world().now() + CalmCheck::pause;
         while (!is_finished()) {
             if (cluster_.world().now() >= end) return true;
-            advance(end);
+            advance(end, end);
         }
         return false;
     };

@@ -62,10 +62,14 @@ class RunLoop {
     void run_to_the_end();
     void run_until(Time end);
     void advance_steps();
-    void advance(Time wake);
+    sim::Horizon horizon(Time end) const;
+    void advance(Time wake, Time asleep_until = {});
     bool is_aborted() const;
     bool has_failed() const;
     bool has_reached_limit();
+    bool may_storm() const {
+        return scenario_.source.is_random || scenario_.source.has_storm_limit;
+    }
     bool is_storm();
     bool is_finished();
     bool is_interrupted();

@@ -19,19 +19,26 @@ constexpr std::size_t max_messages_in_flight = 250'000;
 
 }  // namespace
 
+sim::Horizon RunLimits::horizon(const sim::World& world) const {
+    return {.time = Time::never(),
+            .steps = world.instant().steps_before + max_events_per_instant,
+            .events = max_events_,
+            .messages = max_messages_in_flight};
+}
+
 bool RunLimits::is_exceeded(sim::World& world) const {
-    return world.steps() - steps_before_ >= max_events_per_instant ||
-           world.messages_in_flight() >= max_messages_in_flight ||
-           world.recorder().last() >= max_events_;
+    const sim::Horizon limits = horizon(world);
+    return world.steps() >= limits.steps || world.messages_in_flight() >= limits.messages ||
+           world.recorder().last() >= limits.events;
 }
 
 RunLimits::Exceeded RunLimits::exceeded(sim::World& world) const {
-    if (world.steps() - steps_before_ >= max_events_per_instant)
+    if (world.steps() >= horizon(world).steps)
         return Exceeded{
             "time",
             fmt::format("{} events at {} without time advancing: set a network latency, a "
                         "disk sync time, or a think time for the load",
-                        max_events_per_instant, to_text(instant_)),
+                        max_events_per_instant, to_text(world.instant().time)),
             "time.stands_still"};
     if (world.messages_in_flight() >= max_messages_in_flight)
         return Exceeded{"flood",

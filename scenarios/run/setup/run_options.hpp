@@ -82,12 +82,8 @@ class RunLimits {
   public:
     explicit RunLimits(std::uint64_t max_events) : max_events_(max_events) {}
 
-    // Call this before each event.
-    void note_time(const sim::World& world) {
-        if (world.now() == instant_) return;
-        instant_ = world.now();
-        steps_before_ = world.steps();
-    }
+    // Returns bounds within which the run can't pass a limit.
+    sim::Horizon horizon(const sim::World& world) const;
 
     struct Exceeded {
         std::string name;  // of the finding
@@ -100,8 +96,6 @@ class RunLimits {
 
   private:
     std::uint64_t max_events_;
-    Time instant_;                    // the current time of the world
-    std::uint64_t steps_before_ = 0;  // world.steps() when that time began
 };
 
 }  // namespace whitewater::scenarios

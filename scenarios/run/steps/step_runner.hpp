@@ -1,6 +1,7 @@
 // Executes the steps of a scenario in order, and waits where a step says so.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -28,7 +29,8 @@ namespace whitewater::scenarios {
 class RecoveryClients;
 
 // Executes the steps and reports a step that fails. Other checks, such as safety, are not its job.
-// Call advance() before every event until is_over() returns true or failure() has a value.
+// Call advance() before every event from asleep_until() on, until is_over() returns true or
+// failure() has a value.
 //
 // Only these steps make the next one wait: `wait`, `at`, `await`, `elect`, `stop`, `force`, a
 // planned restart such as `upgrade`, an operation with `->`, and `always|never ... for`. Conditions
@@ -44,9 +46,12 @@ class StepRunner {
 
     // Checks the active `always` and `never` conditions, and executes every step that can run now.
     void advance() {
-        if (cluster_.world().now() >= asleep_until_ ||
-            (awaited_load_ != nullptr && awaited_load_->is_over()))
-            wake_up();
+        if (cluster_.world().now() >= asleep_until()) wake_up();
+    }
+    // Until then, advance() does nothing, unless a load ends the cluster's stretch.
+    Time asleep_until() const {
+        if (awaited_load_ == nullptr) return asleep_until_;
+        return awaited_load_->is_over() ? Time{} : std::min(asleep_until_, awaited_load_->ends());
     }
 
     // Returns the time at which advance() must be called even if no event happens before.
