@@ -1,8 +1,8 @@
 // Draws the steps that may turn a broken rule into harm.
 
 #include "scenarios/harm/past.hpp"
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/swarm/opponent.hpp"
-#include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
 
@@ -15,8 +15,7 @@ using Answer = Script::Answer;
 void let_violation_take_effect(const RunPrefix& past, Script& script) {
     const Draws draws = script.draw();
     const NodeId leader = past.position.leader;
-    if (draws["slow disk"].one_in(4))
-        script.add("disk {} slow by {}", name_of(past.culprit), to_text(script.timeout() * 4));
+    if (draws["slow disk"].one_in(4)) script.inject(past.culprit, DiskSlow{script.timeout() * 4});
     if (draws["apart"].one_in(2))
         script.connect_only(past.holders | NodeSet::of(leader, past.culprit));
     if (draws["write"].one_in(2))
@@ -37,11 +36,11 @@ void restart_before_sync(Script& script) {
     // The first write below reaches only the memory of the followers, the second is lost, and the
     // third makes them answer.
     for (const NodeId id : followers)
-        script.add("drop append_entries #2 from {} to {}", name_of(leader), name_of(id));
+        script.drop(MessageKind::append_entries, from_to(leader, id)).nth(2);
     for (int writes = 0; writes < 3; ++writes) script.write(leader, Answer::ignored);
     script.wait(script.trip() * 2);
     script.reboot(followers);
-    script.add("isolate {}", name_of(leader));
+    script.isolate(leader);
     script.wait(script.timeout() * 2);
 }
 
@@ -92,7 +91,7 @@ void let_both_sides_serve(const RunPrefix& past, Script& script) {
 void read_from_deposed_leader(const RunPrefix& past, Script& script) {
     const NodeSet leader = NodeSet::of(past.position.leader);
     const NodeId stale = script.one_of((past.leaders | past.involved) - leader);
-    script.add("isolate {}", name_of(stale));
+    script.isolate(stale);
     script.write(past.position.leader, Answer::awaited);
     script.read(stale, Answer::awaited);
 }
@@ -106,7 +105,7 @@ Scenario continuation_of(const RunPrefix& past, const Draws& draws,
                          const std::set<Feature>& missing) {
     Script script(draws, past.scenario.setup, missing, past.first_idle_client);
     script.position = past.position;
-    script.add("stop load");
+    script.add(StopLoad{});
     if (past.leaders.size() > 1 && draws["reads"].one_in(script.has_leases() ? 2 : 8)) {
         read_from_deposed_leader(past, script);
     } else if (draws["sides"].one_in(6)) {
@@ -121,15 +120,9 @@ Scenario continuation_of(const RunPrefix& past, const Draws& draws,
         elect_without_holders(past, script);
         play_terms(script, draws["terms"].any_of({0U, 0U, 1U}));
     }
-    // The new steps are text, and need the setup before them to be parsed. The earlier steps are
-    // copied as they are.
-    Scenario head;
-    head.setup = past.scenario.setup;
-    const Result<Scenario> added = parse(print(head) + "\n" + script.text(), "the future");
-    CHECK(bool(added), "a future has a wrong step: {}", to_text(added.errors().front()));
     Scenario future = past.scenario;
-    future.steps.insert(future.steps.end(), added.value().steps.begin(), added.value().steps.end());
-    label(future);
+    for (Step& step : script.take_paragraph()) future.steps.push_back(std::move(step));
+    lay_out(future);
     return future;
 }
 

@@ -1,6 +1,8 @@
 // Draws the dials of a chain, and strings its freezes, operations, and reads together.
 #include "scenarios/swarm/chain.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
@@ -41,9 +43,9 @@ void write_one_of(const std::vector<Move>& moves, Chain& chain) {
 
 void choose_first_leader(Chain& chain) {
     Script& script = chain.script;
-    if (!chain.may_write("elect")) return script.add("await leader within {}", chain.timeouts(10));
+    if (!chain.may_write("elect")) return script.await_leader(chain.timeouts(10));
     const NodeId first = script.one_of(NodeSet::first(script.setup().nodes));
-    script.add("elect {} within {}", name_of(first), chain.timeouts(4));
+    script.add(Elect{Who(first), chain.timeouts(4)});
 }
 
 // Lets a state machine or a disk lag for the whole chain.
@@ -53,22 +55,21 @@ void add_lasting_lag(Chain& chain) {
     const Draws draws = chain.dials["lag"];
     const Lag lag = draws.any_of({none, one_applies, one_applies, all_apply, one_disk});
     if (lag == one_applies && chain.applies_late)
-        chain.script.add("apply {} slow by {}", chain.victim, chain.time_of_freeze());
+        chain.script.inject(chain.victim, ApplySlow{chain.time_of_freeze()});
     if (lag == all_apply && chain.applies_late)
-        chain.script.add("apply {} slow by {}", chain.all_servers(),
-                         chain.trips(draws["by"].any_of({1, 2, 4})));
-    if (lag == one_disk)
-        chain.script.add("disk {} slow by {}", chain.victim, chain.time_of_freeze());
+        chain.script.inject(chain.all_servers(),
+                            ApplySlow{chain.trips(draws["by"].any_of({1, 2, 4}))});
+    if (lag == one_disk) chain.script.inject(chain.victim, DiskSlow{chain.time_of_freeze()});
 }
 
 // Shuts a server down while the latest operation is half done, and starts it again. This makes no
 // draw of the script, so the chain's other steps are the same as without it.
 void stop_amid_work(const Draws& draws, Chain& chain) {
     Script& script = chain.script;
-    const std::string selector = draws["leader"].one_in(2) ? "leader" : chain.victim;
-    const std::string name = chain.name_server(selector);
+    const Who name = chain.name_server(draws["leader"].one_in(2) ? Pick::leader : chain.victim);
     script.wait(chain.trip * draws["after"].between(1, 100) / 100);
-    script.add("stop {0} just in case\nrestart {0} just in case", name);
+    script.crash(name, {CrashStyle::stopped}).just_in_case();
+    script.restart(name).just_in_case();
 }
 
 }  // namespace
@@ -81,7 +82,7 @@ Chain::Chain(Script& steps, const Swarm& swarm, Leadership leadership)
       pace(trip * dials["pace"].any_of({30, 50, 70, 120}) / 100),
       applies_late(swarm.applies_late || !is_for_guest(swarm)),
       own_operations(a_few_of(swarm.operations, dials["own operations"])),
-      victim(name_of(steps.one_of(steps.servers()))),
+      victim(steps.one_of(steps.servers())),
       lacking_(lacking_features(swarm)) {
     // A user who has fixed when snapshots are taken wants no others.
     if (swarm.fixed.contains(Setting::raft_snapshot_every)) lacking_.insert(Feature::snapshots);
@@ -91,46 +92,44 @@ bool Chain::may_write(std::string_view row) const {
     return can_meet(step_row(row), lacking_);
 }
 
-std::string Chain::server(std::uint32_t percent_leader) {
-    if (happens(percent_leader)) return "leader";
+Who Chain::server(std::uint32_t percent_leader) {
+    if (happens(percent_leader)) return Pick::leader;
     if (happens(dials["focus"].any_of({20U, 60U}))) return victim;
-    return name_of(script.one_of(script.servers()));
+    return script.one_of(script.servers());
 }
 
-std::string Chain::target(std::uint32_t percent_leader) {
+Who Chain::target(std::uint32_t percent_leader) {
     return server(is_steady ? percent_leader / 3 : percent_leader);
 }
 
-std::string Chain::name_server(const std::string& selector) {
-    std::string name = fmt::format("server{}", ++names_);
-    script.add("let {} = {}", name, selector);
-    return name;
+Who Chain::name_server(Who selector) {
+    return script.let("server" + std::to_string(++names_), std::move(selector));
 }
 
-std::string Chain::timeouts(std::int64_t count) const {
-    return to_text(two_digits(script.setup().raft.election.min * count));
+Duration Chain::timeouts(std::int64_t count) const {
+    return two_digits(script.setup().raft.election.min * count);
 }
 
 // Returns a random time that spans several operations. Each takes about a round trip and a pause.
-std::string Chain::time_of_freeze() {
+Duration Chain::time_of_freeze() {
     const Duration usual = (trip + pace) * dials["span"].any_of({4, 12, 12, 25});
-    return to_text(two_digits(usual * script.draw().any_of({50, 70, 100, 140, 200}) / 100));
+    return two_digits(usual * script.draw().any_of({50, 70, 100, 140, 200}) / 100);
 }
 
-void Chain::put(const std::string& via) {
+void Chain::put(Who via) {
     // Limits in bytes go wrong where large and small entries follow each other.
     const bool is_large = dials["large values"].one_in(4) && happens(30);
-    add_request(fmt::format("put x {:x>{}}", requests_ + 1, is_large ? 150 : 1), via);
+    std::string value = fmt::format("{:x>{}}", requests_ + 1, is_large ? 150 : 1);
+    if (script.setup().clients > 0) script.put(next_client(), std::move(value), std::move(via));
 }
 
-void Chain::get(const std::string& via) {
-    add_request("get x", via);
+void Chain::get(Who via) {
+    if (script.setup().clients > 0) script.get(next_client(), std::move(via));
 }
 
 // The clients take turns, because each may wait for a server that never answers.
-void Chain::add_request(const std::string& request, const std::string& via) {
-    const std::uint32_t clients = script.setup().clients;
-    if (clients > 0) script.add("c{} {} via {}", requests_++ % clients + 1, request, via);
+NodeId Chain::next_client() {
+    return client(requests_++ % script.setup().clients + 1);
 }
 
 // Draws a chain: a small cluster, the kinds of operations and freezes that it uses, and a number of
@@ -161,8 +160,7 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
     for (int rounds_left = dials["length"].any_of({4, 10, 40, 60, 100}); rounds_left > 0;
          --rounds_left) {
         if (chain.happens(percent_freezes)) write_one_of(freezes, chain);
-        if (!dials["never awaits"].one_in(5))
-            script.add("await leader within {}", chain.timeouts(2));
+        if (!dials["never awaits"].one_in(5)) script.await_leader(chain.timeouts(2));
         write_one_of(operations, chain);
         if (const Draws stop = dials["stop"][std::to_string(rounds_left)];
             has_stops && stop.one_in(8))
@@ -172,7 +170,7 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
             chain.get(chain.server(percent_via_leader));
         script.wait_up_to(chain.pace * 2);
     }
-    return game_of(script);
+    return game_of(std::move(script));
 }
 
 // Draws the cluster of a chain and its times. All other settings come from random_setup().

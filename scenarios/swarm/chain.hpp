@@ -38,7 +38,7 @@
 // earlier term, or from servers that are no longer members. A Raft that counts those may commit an
 // entry which no majority has.
 //
-// The whole text is drawn from the seed before the run, so nothing here knows the cluster's state.
+// All steps are drawn from the seed before the run, so nothing here knows the cluster's state.
 // Selectors such as `leader` are resolved only when their step runs. Many steps therefore match no
 // server, are refused, or time out. A chain has `lenient on`, so such a step doesn't fail the run.
 // It has no assertions either: only the usual checks of safety and of the final recovery judge it.
@@ -88,20 +88,19 @@ class Chain {
     bool happens(std::uint32_t percent) { return script.draw().between(1, 100) <= percent; }
 
     // Returns a selector: the leader with this chance, and otherwise often the victim.
-    std::string server(std::uint32_t percent_leader = 0);
+    Who server(std::uint32_t percent_leader = 0);
     // Returns a selector for a fault. A steady chain chooses the leader less often.
-    std::string target(std::uint32_t percent_leader);
+    Who target(std::uint32_t percent_leader);
     // Adds a step that picks a server for several later ones, and returns the name that it gets.
-    std::string name_server(const std::string& selector);
-    std::string all_servers() const { return names_of(script.servers()); }
-    // These return durations as text.
-    std::string trips(std::int64_t count) const { return to_text(two_digits(trip * count)); }
-    std::string timeouts(std::int64_t count) const;
-    std::string time_of_freeze();
+    Who name_server(Who selector);
+    NodeSet all_servers() const { return script.servers(); }
+    Duration trips(std::int64_t count) const { return two_digits(trip * count); }
+    Duration timeouts(std::int64_t count) const;
+    Duration time_of_freeze();
 
     // These add a step for the next client.
-    void put(const std::string& via);
-    void get(const std::string& via);
+    void put(Who via);
+    void get(Who via);
 
     Script& script;
     const Draws dials;  // the choices that hold for the whole chain
@@ -112,10 +111,10 @@ class Chain {
     const std::vector<std::string> own_operations;  // a few of those that the adapter declares
     // The server that faults, elections, and reads prefer. Many bugs need the same server to fall
     // behind, and then to campaign or to get a read.
-    std::string victim;
+    Who victim;
 
   private:
-    void add_request(const std::string& request, const std::string& via);
+    NodeId next_client();
 
     std::set<Feature> lacking_;
     std::uint32_t requests_ = 0;

@@ -8,8 +8,8 @@ namespace whitewater::scenarios {
 namespace {
 
 // A request with a short time is made once, or a few times. So the next one may overlap it.
-std::string time_of_request(Chain& chain) {
-    return chain.happens(50) ? "1ms" : chain.trips(2);
+Duration time_of_request(Chain& chain) {
+    return chain.happens(50) ? milliseconds(1) : chain.trips(2);
 }
 
 // A removed server mostly never returns, and some Rafts can't even add it again. So most chains
@@ -19,11 +19,15 @@ bool should_remove(Chain& chain) {
     return !can_demote || chain.happens(chain.dials["removals"].any_of({0U, 0U, 50U}));
 }
 
-std::string other_voter(Chain& chain) {
-    if (chain.happens(25)) return "former leader";
+Who some_follower() {
+    return Who::one_of(Who(Pick::voters).without(Pick::leader));
+}
+
+Who other_voter(Chain& chain) {
+    if (chain.happens(25)) return Pick::former_leader;
     // A server without a vote would campaign in vain, while `elect` keeps all others silent.
-    return chain.happens(35) ? chain.server() + " except learners spares"
-                             : "one of voters except leader";
+    return chain.happens(35) ? chain.server().without(Who({Pick::learners, Pick::spares}))
+                             : some_follower();
 }
 
 void write_values(Chain& chain) {
@@ -32,48 +36,52 @@ void write_values(Chain& chain) {
 }
 
 void transfer(Chain& chain) {
-    chain.script.add("transfer leadership to {} for 1ms", other_voter(chain));
+    chain.script.transfer_to(other_voter(chain));
 }
 
 // The successor campaigns late or never, and the leader meanwhile gives up and takes writes again.
 void hinder_transfer(Chain& chain) {
     Script& script = chain.script;
-    const std::string successor = chain.name_server("one of voters except leader");
-    const std::string lasting = chain.timeouts(script.draw().between(2, 3));
-    const std::string_view fault = script.draw().any_of({"hold", "hold", "drop"});
-    script.add("{} any from leader to {} for {}", fault, successor, lasting);
-    script.add("transfer leadership to {} for 1ms", successor);
-    script.add("wait {}", chain.timeouts(1));
+    const Who successor = chain.name_server(some_follower());
+    const Duration lasting = chain.timeouts(script.draw().between(2, 3));
+    using enum MessageRule::Effect;
+    const auto fault = script.draw().any_of({hold, hold, drop});
+    script.disturb(fault, MessageKind::any, from_to(Pick::leader, successor)).lasting(lasting);
+    script.transfer_to(successor);
+    script.wait(chain.timeouts(1));
     script.wait(chain.trip);
-    chain.put("leader");
+    chain.put(Pick::leader);
 }
 
 void change_one_member(Chain& chain) {
-    std::string request;
+    using enum Administration::Kind;
+    Administration::Kind kind = add_learner;
+    Who who;
     if (chain.happens(55)) {
         const bool as_learner = chain.may_write("add as learner") && chain.happens(20);
-        request = as_learner ? "add one of spares as learner" : "add one of learners spares";
+        who = Who::one_of(as_learner ? Pick::spares : Who({Pick::learners, Pick::spares}));
+        if (!as_learner) kind = add;
     } else {
         // If the step names a server, and leaves too few voters, the whole chain is not applicable.
         const bool is_aimed = chain.happens(50) && chain.script.fewest_voters() == 1;
-        const std::string voter = is_aimed ? chain.target(50) : "one of voters";
-        request = should_remove(chain) ? "remove " + voter : "add " + voter + " as learner";
+        who = is_aimed ? chain.target(50) : Who::one_of(Pick::voters);
+        if (should_remove(chain)) kind = remove;
     }
-    chain.script.add("{} for {}", request, time_of_request(chain));
+    chain.script.request(kind, who, time_of_request(chain));
 }
 
 // A server leaves and returns, perhaps with an empty disk, while its last replies are on their way.
 void readmit(Chain& chain) {
     Script& script = chain.script;
-    const std::string server = chain.name_server("one of voters except leader");
-    script.add("hold any from {} to leader for {}", server, chain.time_of_freeze());
-    chain.put("leader");
-    script.add("remove {} for {}", server, chain.trips(2));
+    const Who server = chain.name_server(some_follower());
+    script.hold(MessageKind::any, from_to(server, Pick::leader)).lasting(chain.time_of_freeze());
+    chain.put(Pick::leader);
+    script.request(Administration::Kind::remove, server, chain.trips(2));
     script.wait(chain.trip * 2);
     // A server that is still a member keeps its disk, or the cluster might never work again.
     if (script.may_use(Feature::replacement) && chain.happens(50))
-        script.add("wipe {} except all", server);
-    script.add("add {} for {}", server, chain.trips(4));
+        script.inject(server.without(Pick::all), Wipe{});
+    script.request(Administration::Kind::add, server, chain.trips(4));
 }
 
 void change_all_members(Chain& chain) {
@@ -87,30 +95,29 @@ void change_all_members(Chain& chain) {
     NodeSet learners;
     for (const NodeId id : servers - voters)
         if (!should_remove(chain)) learners.insert(id);
-    const std::string rest = learners.is_empty() ? "" : " learners " + names_of(learners);
-    script.add("members {}{} for {}", names_of(voters), rest, time_of_request(chain));
+    script.change_members(voters, learners, time_of_request(chain));
 }
 
 // A joint configuration usually lasts for one round trip. This keeps it for many operations.
 void hinder_change(Chain& chain) {
     change_all_members(chain);
-    chain.script.add("await leader is in joint configuration within {}", chain.trips(3));
+    chain.script.await(IsJoint{Who(Pick::leader)}, chain.trips(3));
     if (chain.happens(50))
         split_cluster(chain);
     else
-        chain.script.add("hold append_entries from leader to {} for {}", chain.all_servers(),
-                         chain.time_of_freeze());
-    chain.get("leader");
+        chain.script.hold(MessageKind::append_entries, from_to(Pick::leader, chain.all_servers()))
+            .lasting(chain.time_of_freeze());
+    chain.get(Pick::leader);
 }
 
 // Unlike `elect`, this silences no rival, and doesn't wait for a log that could win.
 void time_out(Chain& chain) {
-    const std::string who = chain.happens(20) ? chain.all_servers() : chain.server();
-    chain.script.add("clock {} +{}", who, chain.timeouts(2));
+    const Who who = chain.happens(20) ? chain.all_servers() : chain.server();
+    chain.script.inject(who, ClockStep{chain.timeouts(2)});
 }
 
 void elect(Chain& chain) {
-    chain.script.add("elect {} within {}", other_voter(chain), chain.timeouts(2));
+    chain.script.add(Elect{other_voter(chain), chain.timeouts(2)});
 }
 
 // Lets the leader begin a write, a read, or a change of members.
@@ -118,8 +125,8 @@ void begin_task(Chain& chain) {
     const std::uint32_t task = chain.script.draw().between(1, 6);
     if (task == 1 && chain.may_write("add")) return change_one_member(chain);
     if (task == 2 && chain.may_write("members")) return change_all_members(chain);
-    if (task == 3) return chain.get("leader");
-    chain.put("leader");
+    if (task == 3) return chain.get(Pick::leader);
+    chain.put(Pick::leader);
 }
 
 // The leader begins something that reaches few servers or none, and another one takes over.
@@ -129,9 +136,11 @@ void depose_leader(Chain& chain) {
     const std::uint32_t servers = script.servers().size();
     const NodeSet deaf =
         script.random_superset({}, script.servers(), servers - std::min(reached, servers - 1));
-    const std::string_view fault = script.draw().any_of({"drop", "drop", "hold"});
-    const std::string lasting = chain.happens(50) ? chain.time_of_freeze() : chain.trips(2);
-    script.add("{} append_entries from leader to {} for {}", fault, names_of(deaf), lasting);
+    using enum MessageRule::Effect;
+    const auto fault = script.draw().any_of({drop, drop, hold});
+    const Duration lasting = chain.happens(50) ? chain.time_of_freeze() : chain.trips(2);
+    script.disturb(fault, MessageKind::append_entries, from_to(Pick::leader, deaf))
+        .lasting(lasting);
     begin_task(chain);
     script.wait(chain.trip / 2);
     elect(chain);
@@ -142,64 +151,66 @@ void depose_leader(Chain& chain) {
 // not answer with the old value.
 void strand_leader(Chain& chain) {
     Script& script = chain.script;
-    const std::string lasting = chain.time_of_freeze();
-    script.add("await leader within {}", chain.timeouts(2));
+    const Duration lasting = chain.time_of_freeze();
+    script.await_leader(chain.timeouts(2));
     // Sometimes the leader is cut off in the middle of other work.
     if (chain.happens(50)) begin_task(chain);
     script.wait_up_to(chain.trip);
     if (chain.happens(50))
-        script.add("isolate leader for {}", lasting);
+        script.isolate(Pick::leader).lasting(lasting);
     else
-        script.add("hold any from {} to leader for {}", chain.all_servers(), lasting);
+        script.hold(MessageKind::any, from_to(chain.all_servers(), Pick::leader)).lasting(lasting);
     if (chain.happens(50) && script.may_freeze_clocks())
-        script.add("clock leader freezes for {}", lasting);
+        script.inject(Pick::leader, ClockFreeze{}).lasting(lasting);
     if (chain.may_write("elect"))
-        script.add("elect one of voters except leader within {}", chain.timeouts(3));
+        script.add(Elect{some_follower(), chain.timeouts(3)});
     else
-        script.add("wait {}", chain.timeouts(3));
+        script.wait(chain.timeouts(3));
     // From here on, `leader` selects the successor, if one was elected.
-    chain.put("leader");
+    chain.put(Pick::leader);
     script.wait(chain.trip * 2);
-    chain.victim = "former leader";
+    chain.victim = Pick::former_leader;
     chain.get(chain.victim);
 }
 
 // A server misses a write, which the leader then compacts.
 void leave_behind(Chain& chain) {
-    const std::string_view kind = chain.may_write("kind of message") ? "append_entries" : "any";
-    chain.script.add("drop {} from {} to {} for {}", kind, chain.all_servers(), chain.server(),
-                     chain.trips(2));
-    chain.put("leader");
+    const auto kind =
+        chain.may_write("kind of message") ? MessageKind::append_entries : MessageKind::any;
+    chain.script.drop(kind, from_to(chain.all_servers(), chain.server())).lasting(chain.trips(2));
+    chain.put(Pick::leader);
     chain.script.wait(chain.trip * 9 / 5);
-    chain.script.add("snapshot leader");
+    chain.script.snapshot(Pick::leader);
 }
 
 void reboot(Chain& chain) {
-    const std::string who = chain.happens(10) ? chain.all_servers() : chain.target(30);
-    chain.script.add("crash {} for 100us", who);
+    const Who who = chain.happens(10) ? chain.all_servers() : chain.target(30);
+    chain.script.crash(who).lasting(microseconds(100));
 }
 
 // The crash waits for a moment of the next operation, at which that is only half done.
 void reboot_halfway(Chain& chain) {
     Script& script = chain.script;
-    const std::string who = chain.target(30);
-    const std::string_view moment = script.draw().any_of(
-        {"before sync", "after sync", "before send", "after send", "keeping before write"});
+    const Who who = chain.target(30);
+    using enum CrashAt::IoAction;
+    CrashAt moment = script.draw().any_of(
+        {before_io(sync), after_io(sync), before_io(send), after_io(send), before_io(write)});
     // A crash before a later write falls between two saves, often of one event.
-    const std::uint32_t nth =
-        script.draw().any_of({1U, 1U, 2U, 3U}) + (moment.ends_with("write") ? 1 : 0);
-    script.add("crash {} {} #{} for {}", who, moment, nth, chain.trips(3));
+    const bool is_between_saves = moment.action == write;
+    moment.nth = script.draw().any_of({1U, 1U, 2U, 3U}) + (is_between_saves ? 1 : 0);
+    const Crash crash{is_between_saves ? std::optional(CrashStyle::keeping) : std::nullopt, moment};
+    script.crash(who, crash).lasting(chain.trips(3));
 }
 
 void take_snapshot(Chain& chain) {
-    const std::string who = chain.happens(40) ? chain.all_servers() : chain.server(60);
+    const Who who = chain.happens(40) ? chain.all_servers() : chain.server(60);
     if (chain.dials["machines fail"].one_in(3) && chain.happens(50))
         chain.script.fail_state_machine(chain.server(20));
-    chain.script.add("snapshot {}", who);
+    chain.script.snapshot(who);
 }
 
 void release(Chain& chain) {
-    chain.script.add("release");
+    chain.script.release();
 }
 
 // Lets timers expire. That costs many events, so it often does nothing.
@@ -210,7 +221,7 @@ void idle(Chain& chain) {
 void own_operation(Chain& chain) {
     const std::vector<std::string>& names = chain.own_operations;
     const std::string& name = names[chain.script.draw().index_below(names.size())];
-    chain.script.add("do {} on {}", name, chain.server(30));
+    chain.script.do_operation(name, chain.server(30));
 }
 
 // Returns the weight of the operations that leave the leader in office.
@@ -258,114 +269,119 @@ std::vector<Move> operations_for(const Chain& chain) {
 
 namespace {
 
-void add_freeze(const std::string& fault, Chain& chain) {
-    chain.script.add("{} for {}", fault, chain.time_of_freeze());
+void make_freeze(FaultWords fault, Chain& chain) {
+    fault.lasting(chain.time_of_freeze());
 }
 
 // Returns the links from one server, or to it.
-std::string links_of_one(Chain& chain) {
-    const std::string server = chain.target(30);
-    if (chain.happens(50)) return fmt::format("from {} to {}", server, chain.all_servers());
-    return fmt::format("from {} to {}", chain.all_servers(), server);
+FromTo links_of_one(Chain& chain) {
+    const Who server = chain.target(30);
+    if (chain.happens(50)) return from_to(server, chain.all_servers());
+    return from_to(chain.all_servers(), server);
 }
 
-std::string all_links(const Chain& chain) {
-    return fmt::format("from {0} to {0}", chain.all_servers());
+FromTo all_links(const Chain& chain) {
+    return from_to(chain.all_servers(), chain.all_servers());
 }
 
 // Returns a kind of message that isn't sent all the time.
-std::string_view rare_kind(Chain& chain) {
-    std::vector<std::string_view> kinds{"request_vote", "request_vote_reply"};
-    for (const std::string_view kind : {"install_snapshot", "timeout_now"})
-        if (chain.may_write(kind)) kinds.push_back(kind);
+MessageKind rare_kind(Chain& chain) {
+    std::vector kinds{MessageKind::request_vote, MessageKind::request_vote_reply};
+    if (chain.may_write("install_snapshot")) kinds.push_back(MessageKind::install_snapshot);
+    if (chain.may_write("timeout_now")) kinds.push_back(MessageKind::timeout_now);
     return kinds[chain.script.draw().index_below(kinds.size())];
 }
 
-// Returns "any" if the Raft's kinds are hidden.
-std::string_view kind_of_message(Chain& chain) {
-    if (!chain.may_write("kind of message")) return "any";
+// Returns `any` if the Raft's kinds are hidden.
+MessageKind kind_of_message(Chain& chain) {
+    if (!chain.may_write("kind of message")) return MessageKind::any;
     if (chain.happens(60)) return rare_kind(chain);
-    return chain.script.draw().any_of({"append_entries", "append_entries_reply"});
+    return chain.script.draw().any_of(
+        {MessageKind::append_entries, MessageKind::append_entries_reply});
 }
 
 void hold_all(Chain& chain) {
-    add_freeze("hold any " + links_of_one(chain), chain);
+    make_freeze(chain.script.hold(MessageKind::any, links_of_one(chain)), chain);
 }
 
 void hold_kind(Chain& chain) {
-    const std::string_view kind = kind_of_message(chain);
-    add_freeze(fmt::format("hold {} {}", kind, links_of_one(chain)), chain);
+    const MessageKind kind = kind_of_message(chain);
+    make_freeze(chain.script.hold(kind, links_of_one(chain)), chain);
 }
 
 void hold_first(Chain& chain) {
-    add_freeze(fmt::format("hold {} #1 {}", kind_of_message(chain), all_links(chain)), chain);
+    make_freeze(chain.script.hold(kind_of_message(chain), all_links(chain)).nth(1), chain);
 }
 
 void hold_share(Chain& chain) {
-    const int percent = chain.script.draw().any_of({5, 20});
-    add_freeze(fmt::format("hold any {} {}%", all_links(chain), percent), chain);
+    const int share = chain.script.draw().any_of({5, 20});
+    make_freeze(chain.script.hold(MessageKind::any, all_links(chain)).percent(share), chain);
 }
 
 void hold_rare(Chain& chain) {
-    const std::string_view kind = rare_kind(chain);
-    const int percent = chain.script.draw().any_of({50, 100});
-    add_freeze(fmt::format("hold {} {} {}%", kind, all_links(chain), percent), chain);
+    const MessageKind kind = rare_kind(chain);
+    const int share = chain.script.draw().any_of({50, 100});
+    make_freeze(chain.script.hold(kind, all_links(chain)).percent(share), chain);
 }
 
 // Duplicates a fixed number of messages on each link, and never a share of them. If two stuck
 // servers answer each other without end, a share would make their messages grow exponentially.
-void repeat_next(const std::string& links, const std::string& delay, Chain& chain) {
-    constexpr int messages_per_link = 3;
-    const std::string_view kind = chain.happens(50) ? "any" : kind_of_message(chain);
-    const std::string lasting = chain.time_of_freeze();
-    for (int nth = 1; nth <= messages_per_link; ++nth)
-        chain.script.add("duplicate {} #{} {} by {} for {}", kind, nth, links, delay, lasting);
+void repeat_next(const FromTo& links, Duration delay, Chain& chain) {
+    constexpr std::uint64_t messages_per_link = 3;
+    const MessageKind kind = chain.happens(50) ? MessageKind::any : kind_of_message(chain);
+    const Duration lasting = chain.time_of_freeze();
+    for (std::uint64_t nth = 1; nth <= messages_per_link; ++nth)
+        chain.script.disturb(MessageRule::Effect::duplicate, kind, links)
+            .nth(nth)
+            .by(delay)
+            .lasting(lasting);
 }
 
 // The cluster goes on unhindered, and gets the messages of the next operations again much later.
 void repeat_later(Chain& chain) {
-    const std::string links = links_of_one(chain);
+    const FromTo links = links_of_one(chain);
     repeat_next(links, chain.time_of_freeze(), chain);
 }
 
 // The copy of a vote or a reply must arrive while it could still be counted twice.
 void repeat_soon(Chain& chain) {
     const Duration delay = chain.trip / chain.script.draw().any_of({1, 20});
-    repeat_next(all_links(chain), to_text(two_digits(delay)), chain);
+    repeat_next(all_links(chain), two_digits(delay), chain);
 }
 
 // The leader still hears from learners and removed servers, which it must not count.
 void hold_voters(Chain& chain) {
-    chain.script.add("hold any from voters to leader for {}", chain.trips(3));
-    chain.put("leader");
-    chain.get("leader");
+    chain.script.hold(MessageKind::any, from_to(Pick::voters, Pick::leader))
+        .lasting(chain.trips(3));
+    chain.put(Pick::leader);
+    chain.get(Pick::leader);
 }
 
 void drop_kind(Chain& chain) {
-    const std::string_view kind = kind_of_message(chain);
-    add_freeze(fmt::format("drop {} {}", kind, links_of_one(chain)), chain);
+    const MessageKind kind = kind_of_message(chain);
+    make_freeze(chain.script.drop(kind, links_of_one(chain)), chain);
 }
 
 void slow_disk(Chain& chain) {
-    const std::string server = chain.target(15);
-    add_freeze(fmt::format("disk {} slow by {}", server, chain.time_of_freeze()), chain);
+    const Who server = chain.target(15);
+    make_freeze(chain.script.inject(server, DiskSlow{chain.time_of_freeze()}), chain);
 }
 
 void slow_state_machine(Chain& chain) {
-    const std::string server = chain.target(30);
-    add_freeze(fmt::format("apply {} slow by {}", server, chain.time_of_freeze()), chain);
+    const Who server = chain.target(30);
+    make_freeze(chain.script.inject(server, ApplySlow{chain.time_of_freeze()}), chain);
 }
 
 void stop_clock(Chain& chain) {
-    add_freeze(fmt::format("clock {} freezes", chain.target(50)), chain);
+    make_freeze(chain.script.inject(chain.target(50), ClockFreeze{}), chain);
 }
 
 void isolate(Chain& chain) {
-    add_freeze("isolate " + chain.target(30), chain);
+    make_freeze(chain.script.isolate(chain.target(30)), chain);
 }
 
 void pause_server(Chain& chain) {
-    add_freeze("pause " + chain.target(30), chain);
+    make_freeze(chain.script.inject(chain.target(30), Pause{}), chain);
 }
 
 }  // namespace
@@ -374,10 +390,9 @@ void split_cluster(Chain& chain) {
     Script& script = chain.script;
     const NodeSet servers = script.servers();
     const NodeSet half = script.random_superset({}, servers, servers.size() / 2);
-    const std::string lasting = chain.time_of_freeze();
+    const Duration lasting = chain.time_of_freeze();
     for (const NodeSet senders : {half, servers - half})
-        script.add("hold any from {} to {} for {}", names_of(senders), names_of(servers - senders),
-                   lasting);
+        script.hold(MessageKind::any, from_to(senders, servers - senders)).lasting(lasting);
 }
 
 // Lists all kinds of freezes, which are faults that outlast several operations. Each row says

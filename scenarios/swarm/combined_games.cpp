@@ -40,8 +40,7 @@ void bring_leader_back(Script& script) {
     script.connect_only(minority_group);
     if (is_slow) script.delay_syncs(first, script.timeout() * 2);
     if (holds_answers)
-        script.add("hold append_entries_reply from {} to {}", names_of(minority_group - alone),
-                   name_of(first));
+        script.hold(MessageKind::append_entries_reply, from_to(minority_group - alone, first));
     write_to(minority_group, is_slow ? 5 : draws["writes"].between(1, 5), script);
 
     elect_among(others, rival, script);
@@ -49,7 +48,7 @@ void bring_leader_back(Script& script) {
     if (overwrites && script.may_use(Feature::snapshots)) {
         // Let the rival commit its first entry, so that its snapshot covers that index.
         write_to(others, 0, script);
-        script.add("snapshot {}", name_of(rival));
+        script.snapshot(rival);
     }
     // The rival either overwrites the first leader's entries, or reaches nobody.
     write_to(overwrites ? others | alone : NodeSet::of(rival), draws["own writes"].between(0, 1),
@@ -68,10 +67,9 @@ void bring_leader_back(Script& script) {
     write_to(group, 1, script);
     if (holds_answers) {
         // The old replies must arrive, but their senders must not get the new entry.
-        script.add("cut {} -> {} for {}", name_of(first), names_of(minority_group - alone),
-                   to_text(script.trip()));
+        script.cut(from_to(first, minority_group - alone)).lasting(script.trip());
         script.connect_only(group | minority_group);
-        script.add("release");
+        script.release();
         script.wait(script.trip() / 2);
     }
     // A leader without the new entry overwrites it, which exposes a wrong commit.
@@ -86,8 +84,7 @@ void bring_leader_back_to_follow(Script& script) {
     const NodeId first = script.position.leader;
     const NodeSet others = script.servers() - NodeSet::of(first);
     const NodeId rival = script.one_of(script.position[first].voters & others);
-    script.add("hold append_entries_reply from {} to {}", names_of(script.servers()),
-               name_of(first));
+    script.hold(MessageKind::append_entries_reply, from_to(script.servers(), first));
     // This write reaches the followers, and so produces the replies that are held.
     script.write(first, Script::Answer::ignored);
     script.wait(script.trip());
@@ -97,10 +94,10 @@ void bring_leader_back_to_follow(Script& script) {
 
     elect_among(others, rival, script);
     write_to(others, draws["own writes"].between(1, 3), script);
-    if (script.may_use(Feature::snapshots)) script.add("snapshot {}", name_of(rival));
+    if (script.may_use(Feature::snapshots)) script.snapshot(rival);
     // Reconnect the first leader, so that it follows the rival before the replies arrive.
     write_to(script.servers(), 0, script);
-    script.add("release");
+    script.release();
     script.delay_syncs(first, script.timeout());
     write_to(script.servers(), 1, script);
 }
@@ -113,33 +110,33 @@ void depose_unnoticed(Script& script) {
     const NodeId old_leader = script.position.leader;
     const NodeSet others = script.servers() - NodeSet::of(old_leader);
     if (others.is_empty()) return;
-    const std::string links = fmt::format("from {} to {}", names_of(others), name_of(old_leader));
-    const std::string lasting = to_text(script.timeout() * 3);
+    const FromTo links = from_to(others, old_leader);
+    const Duration lasting = script.timeout() * 3;
     // In the partial variant, no reply is held, and the old leader loses only one follower.
     const bool is_partial = draws["partial"].one_in(4);
-    if (!is_partial) script.add("hold append_entries_reply {}", links);
+    if (!is_partial) script.hold(MessageKind::append_entries_reply, links);
     // With a frozen clock, the old leader doesn't step down for lack of a quorum.
     if (script.may_freeze_clocks() && draws["frozen"].one_in(2))
-        script.add("clock {} freezes for {}", name_of(old_leader), lasting);
+        script.inject(old_leader, ClockFreeze{}).lasting(lasting);
     script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() + script.setup().raft.heartbeat * draws["rounds"].between(0, 1));
-    script.add("cut {} -> {} for {}", name_of(old_leader),
-               is_partial ? name_of(script.one_of(others)) : names_of(others), lasting);
+    script.cut(from_to(old_leader, is_partial ? Who(script.one_of(others)) : others))
+        .lasting(lasting);
     // Either message would tell the old leader of the new term.
-    for (const char* kind : {"append_entries", "request_vote"})
-        script.add("drop {} {} for {}", kind, links, lasting);
+    for (const MessageKind kind : {MessageKind::append_entries, MessageKind::request_vote})
+        script.drop(kind, links).lasting(lasting);
     if (script.has_leases()) {
         // A leader that counts its lease from the arrival of these replies holds it too long.
         script.wait(script.setup().raft.election.min * draws["late"].any_of({0, 3}) / 4);
-        script.add("release");
+        script.release();
     }
-    script.add("await leader among {} within {}", names_of(others), to_text(script.timeout() * 2));
+    script.await_leader_among(others, script.timeout() * 2);
     script.write(nobody, Script::Answer::awaited);
     script.read(old_leader, Script::Answer::ignored);
     script.wait(script.trip() / 2);
-    script.add("release");
+    script.release();
     script.wait(script.trip());
-    script.add("heal");
+    script.heal();
     script.position.replicate(script.servers());
 }
 
@@ -150,15 +147,13 @@ void restart_under_lease(Script& script) {
     const NodeId old_leader = script.position.leader;
     const NodeSet followers = script.position.followers_of(old_leader);
     const NodeId rival = script.one_of(followers);
-    const std::string all_servers = names_of(script.servers());
-    script.add("hold request_vote from {} to {}", name_of(rival), all_servers);
-    script.add("cut {} -> {} for {}", name_of(old_leader), name_of(rival),
-               to_text(script.timeout() * 2));
+    script.hold(MessageKind::request_vote, from_to(rival, script.servers()));
+    script.cut(from_to(old_leader, rival)).lasting(script.timeout() * 2);
     // Meanwhile, the rival times out, and its vote requests are held.
     script.wait(script.timeout() + script.trip());
     script.connect_only(followers | NodeSet::of(rival));
     script.reboot(followers - NodeSet::of(rival));
-    script.add("release");
+    script.release();
     script.elect(rival);
     read_from_old_leader(script);
     script.position.replicate(followers);
@@ -174,7 +169,7 @@ void leave_change_open(Script& script) {
     script.connect_only(NodeSet::of(first));
     // The first learner comes right after the voters, so this step promotes it.
     if (script.setup().learners > 0 && voters.size() % 2 == 1)
-        script.add("add n{} for 1ms", script.setup().nodes + 1);
+        script.request(Administration::Kind::add, node(script.setup().nodes + 1), milliseconds(1));
     else
         interrupt_change(script);
     script.wait(script.trip());
@@ -189,7 +184,7 @@ void leave_change_open(Script& script) {
     const NodeSet group =
         script.random_superset(NodeSet::of(rival), others, script.position.majority_for(rival));
     script.connect_only(group);
-    script.add("remove {} for 1ms", name_of(first));
+    script.request(Administration::Kind::remove, first, milliseconds(1));
     write_to(group, 1, script);
     elect_among(script.servers() - group, first, script);
 }
@@ -220,19 +215,21 @@ void campaign_with_old_members(Script& script, const Swarm& swarm) {
     const bool crashes = !swarm.applies_late || script.draw().one_in(2);
     // The delay outlasts all changes and the election after them. A Raft that adopts a
     // configuration only when it applies the entry keeps the old voters that long.
-    if (crashes)
-        script.add("await converged within {}\ncrash {}", to_text(script.timeout()), name_of(slow));
-    else
-        script.add("apply {} slow by {}", names_of(rivals),
-                   to_text(time_per_change * changes + script.timeout() * 8));
+    if (crashes) {
+        script.await(Converged{}, script.timeout());
+        script.crash(slow);
+    } else {
+        script.inject(rivals, ApplySlow{time_per_change * changes + script.timeout() * 8});
+    }
     for (const NodeId id : added | removed) {
-        script.add("{} {} for {}", added.contains(id) ? "add" : "remove", name_of(id),
-                   to_text(time_per_change));
+        script.request(
+            added.contains(id) ? Administration::Kind::add : Administration::Kind::remove, id,
+            time_per_change);
         script.wait(time_per_change);
     }
     if (crashes) script.restart_halfway(slow);
-    script.add("partition {} | {}", names_of(rivals), names_of(script.servers() - rivals));
-    if (crashes) script.add("restart {} just in case", name_of(slow));
+    script.partition(rivals, script.servers() - rivals);
+    if (crashes) script.restart(slow).just_in_case();
     script.write(first, Script::Answer::awaited);
     script.wait(script.timeout() * 3);
     script.write(slow, Script::Answer::awaited);
@@ -247,31 +244,30 @@ void race_candidates(Script& script) {
     const NodeId slow = script.one_of(voters);
     const NodeId fast = script.one_of(voters - NodeSet::of(slow));
     const NodeSet others = voters - NodeSet::of(slow, fast);
-    const std::string all_servers = names_of(script.servers());
-    const std::string timeout = to_text(script.timeout());
+    const NodeSet all_servers = script.servers();
+    const Duration timeout = script.timeout();
     // With PreVote, a server whose log is behind would never become a candidate.
     const bool is_behind = !script.setup().raft.pre_vote && draws["behind"].one_in(2);
     if (is_behind) write_to(script.servers() - NodeSet::of(slow), 1, script);
     script.repair();
     script.reboot(script.servers());
     script.hasten_election(slow);
-    script.add("await {0} is candidate within {1}\nhold request_vote from {0} to {2}",
-               name_of(slow), timeout, all_servers);
-    if (is_behind)  // the loser must follow the winner, but get none of its entries
-        script.add(
-            "hold request_vote from {0} to {1}\ndrop append_entries_reply from {1} to {0} "
-            "for {2}",
-            name_of(fast), name_of(slow), timeout);
-    else
+    script.await_role(slow, Role::candidate, timeout);
+    script.hold(MessageKind::request_vote, from_to(slow, all_servers));
+    if (is_behind) {  // the loser must follow the winner, but get none of its entries
+        script.hold(MessageKind::request_vote, from_to(fast, slow));
+        script.drop(MessageKind::append_entries_reply, from_to(slow, fast)).lasting(timeout);
+    } else {
         // The voters don't hear from the winner, so only their saved vote stops the loser.
-        script.add("hold append_entries from {} to {} for {}", name_of(fast), all_servers, timeout);
+        script.hold(MessageKind::append_entries, from_to(fast, all_servers)).lasting(timeout);
+    }
     script.hasten_election(fast);
-    script.add("await {} is leader within {}", name_of(fast), timeout);
+    script.await_role(fast, Role::leader, timeout);
     if (draws["restart"].one_in(3)) script.reboot(others);
     if (draws["timeout"].one_in(2))
         for (const NodeId id : others) script.hasten_election(id);
     script.wait_up_to(script.trip() / 2);
-    script.add("release request_vote from {0} to {0}", all_servers);
+    script.release(MessageKind::request_vote, from_to(all_servers, all_servers));
     script.wait(script.trip());
     script.position.previous = slow;
     script.position.leader = fast;

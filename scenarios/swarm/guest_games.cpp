@@ -12,23 +12,24 @@ namespace whitewater::scenarios {
 
 namespace {
 
+DiskFails fails_once(DiskFails::Operation operation, std::uint64_t nth = 0) {
+    return {operation, DiskFails::Extent::once, nth};
+}
+
 class StoreRound {
   public:
     explicit StoreRound(Script& script)
-        : script_(script),
-          victim_(script.one_of(voters())),
-          name_(name_of(victim_)),
-          draws_(script.draw()) {}
+        : script_(script), victim_(script.one_of(voters())), draws_(script.draw()) {}
 
     // Adds one round against the victim's store: some work with a disturbance, and a restart.
     // Mostly, the victim's process then ends and restarts once more, because only a restart shows
     // what the store has failed to make durable.
     void play() {
-        script_.add("restart all just in case");
+        script_.restart(Pick::all).just_in_case();
         if (script_.uses_tactic("many entries", 3)) fill_log();
         work();
         await_convergence();
-        script_.add("disk {} mends", name_);
+        script_.inject(victim_, DiskMends{});
         restart();
         // Write more, so that the server acknowledges what it recovered, even if that was only in
         // the page cache.
@@ -52,8 +53,8 @@ class StoreRound {
     enum class Disturbance { none, aimed_end, sudden_end, first_error, later_error };
 
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
-    std::string await_limit() const { return to_text(two_digits(script_.timeout() * 2)); }
-    void await_convergence() { script_.add("await converged within {}", await_limit()); }
+    Duration await_limit() const { return two_digits(script_.timeout() * 2); }
+    void await_convergence() { script_.await(Converged{}, await_limit()); }
 
     void work() {
         const bool is_dispensable = voters().size() >= 3;
@@ -71,13 +72,14 @@ class StoreRound {
     // sync of the new leader's first entry would also save a vote that the store forgot to sync.
     void vote() {
         const bool stays_alone = draws_["only the vote"].one_in(2);
-        if (stays_alone) script_.add("drop append_entries from all to {}", name_);
+        if (stays_alone) script_.drop(MessageKind::append_entries, from_to(Pick::all, victim_));
         if (stays_alone && voters().size() >= 3 && draws_["late error"].one_in(2))
             fail_within_vote();
         else
             disturb(actions_of_vote, [&] { script_.elect(script_.one_of(voters())); });
         if (!stays_alone) return;
-        script_.add("{} just in case\nheal", power_loss());
+        script_.crash(victim_, power_loss()).just_in_case();
+        script_.heal();
         restart();
     }
 
@@ -86,40 +88,40 @@ class StoreRound {
     void fail_within_vote() {
         const NodeId candidate = script_.one_of(voters() - NodeSet::of(victim_));
         const Duration lag = script_.trip() * draws_["lag"].between(10, 60) / 100;
-        script_.add("slow {} -> {} by {}", name_of(candidate), name_, to_text(two_digits(lag)));
+        script_.slow(from_to(candidate, victim_), two_digits(lag));
         script_.elect(candidate);
-        script_.add("disk {} fails sync once", name_);
+        script_.inject(victim_, fails_once(DiskFails::Operation::sync));
         script_.wait(script_.trip() * 2);
     }
 
     void compact() {
         write(nobody, draws_.between(1, 4), awaited);
         await_convergence();
-        disturb(actions_of_rewrite, [&] { script_.add("snapshot {}", name_); });
+        disturb(actions_of_rewrite, [&] { script_.snapshot(victim_); });
         // No condition says that the snapshot is saved, so this waits for several syncs.
         script_.wait(script_.setup().disk.sync.max * 8);
     }
 
     void install_snapshot() {
-        script_.add("isolate {}", name_);
+        script_.isolate(victim_);
         go_on_without_victim(4);
-        script_.add("snapshot leader");
+        script_.snapshot(Pick::leader);
         script_.wait(script_.setup().disk.sync.max * 8);
-        disturb(actions_of_rewrite, [&] { script_.add("heal"); });
+        disturb(actions_of_rewrite, [&] { script_.heal(); });
     }
 
     // The victim leads, and appends entries that nobody else gets. Fewer or more replace them.
     void replace_entries() {
         // If even its first entry is replaced, the new record has the size of the old one.
         const bool is_unheard = draws_["unheard"].one_in(2);
-        if (is_unheard) script_.add("drop append_entries from {} to all", name_);
+        if (is_unheard) script_.drop(MessageKind::append_entries, from_to(victim_, Pick::all));
         script_.elect(victim_);
         if (!is_unheard) await_convergence();
-        script_.add("isolate {}", name_);
+        script_.isolate(victim_);
         write(victim_, draws_["old"].between(1, 4), ignored);
         script_.wait(script_.trip());
         go_on_without_victim(draws_["new"].between(is_unheard ? 0 : 1, 2));
-        disturb(actions_of_rewrite, [&] { script_.add("heal"); });
+        disturb(actions_of_rewrite, [&] { script_.heal(); });
     }
 
     void go_on_without_victim(std::uint32_t writes) {
@@ -130,12 +132,13 @@ class StoreRound {
     void recover() {
         end_process();
         if (const Draws read = draws_["read"]; read.one_in(2))
-            script_.add("disk {} fails read once #{}", name_,
-                        read.between(1, read.any_of({2U, 4U, 16U})));
+            script_.inject(victim_, fails_once(DiskFails::Operation::read,
+                                               read.between(1, read.any_of({2U, 4U, 16U}))));
         else
-            script_.add("disk {} {}", name_,
-                        draws_.any_of({"fails write once", "fails sync once", "full"}));
-        script_.add("restart {} just in case", name_);
+            script_.inject(victim_, draws_.any_of<MachineFault>(
+                                        {fails_once(DiskFails::Operation::write),
+                                         fails_once(DiskFails::Operation::sync), DiskFull{}}));
+        script_.restart(victim_).just_in_case();
     }
 
     // Calls `begin`, and may crash the victim or break its disk during the work that this starts.
@@ -161,44 +164,52 @@ class StoreRound {
     void schedule_crash(std::uint32_t actions) {
         const Draws draws = script_.draw();
         const bool aims_at_rename = actions > actions_of_append && draws["rename"].one_in(5);
-        const std::string_view moment =
-            aims_at_rename ? draws.any_of({"before rename", "after rename"})
-                           : draws.any_of({"before write", "after write", "before sync",
-                                           "after sync", "after send"});
-        const std::uint32_t most = moment.ends_with("rename") ? 2 : actions * 2;
+        using Io = CrashAt::IoAction;
+        CrashAt moment =
+            aims_at_rename
+                ? draws.any_of({before_io(Io::rename), after_io(Io::rename)})
+                : draws.any_of({before_io(Io::write), after_io(Io::write), before_io(Io::sync),
+                                after_io(Io::sync), after_io(Io::send)});
+        const std::uint32_t most = aims_at_rename ? 2 : actions * 2;
+        moment.nth = draws.between(1, draws["most"].between(1, most));
         has_lost_power_ = !draws["kill"].one_in(3);
-        script_.add("{} {} #{} just in case", has_lost_power_ ? power_loss() : "kill " + name_,
-                    moment, draws.between(1, draws["most"].between(1, most)));
+        Crash crash = has_lost_power_ ? power_loss() : Crash{CrashStyle::killed};
+        crash.at = moment;
+        script_.crash(victim_, crash).just_in_case();
     }
 
     void break_disk() {
         const Draws draws = script_.draw();
-        const char* operation = draws.any_of({"sync", "sync", "write", "write", "read"});
+        using enum DiskFails::Operation;
+        const auto operation = draws.any_of({sync, sync, write, write, read});
         if (draws["full"].one_in(5))
-            script_.add("disk {} full for {}", name_, to_text(two_digits(script_.trip() * 2)));
+            script_.inject(victim_, DiskFull{}).lasting(two_digits(script_.trip() * 2));
         else
-            script_.add("disk {} fails {} once", name_, operation);
+            script_.inject(victim_, fails_once(operation));
     }
 
-    std::string power_loss() {
-        return "crash " + name_ + script_.draw().any_of({"", " losing", " any", " tearing"});
+    Crash power_loss() {
+        using enum CrashStyle;
+        return script_.draw().any_of<Crash>({{}, {losing}, {any}, {tearing}});
     }
 
     void end_process() {
         const Draws draws = script_.draw();
-        script_.add("{} just in case", draws.one_in(4)
-                                           ? draws.any_of({"stop ", "stop ", "kill "}) + name_
-                                           : power_loss());
+        using enum CrashStyle;
+        script_
+            .crash(victim_,
+                   draws.one_in(4) ? Crash{draws.any_of({stopped, stopped, killed})} : power_loss())
+            .just_in_case();
     }
 
     // Restarts the servers, and sometimes crashes the victim again during its recovery. A start
     // blocks at its first sync, so the crash can still hit the rest.
     void restart() {
-        script_.add("restart all just in case");
+        script_.restart(Pick::all).just_in_case();
         if (script_.uses_tactic("in recovery", 3)) {
             schedule_crash(actions_of_recovery);
-            script_.add("await {0} is down within {1}\nrestart {0} just in case", name_,
-                        to_text(two_digits(script_.setup().disk.sync.max * 4)));
+            script_.await_role(victim_, Role::down, two_digits(script_.setup().disk.sync.max * 4));
+            script_.restart(victim_).just_in_case();
         }
         await_convergence();
     }
@@ -215,15 +226,15 @@ class StoreRound {
 
     void fill_log() {
         if (script_.setup().clients < 2) return;
-        script_.add(
-            "load c1..c{} put 100% on 3 keys every 1us..100us for {} operations just in case",
-            script_.setup().clients, draws_["entries"].between(10, 60));
-        script_.add("await load done within {}\nstop load", await_limit());
+        Load load = burst_of_writes(script_.setup().clients);
+        load.operations = draws_["entries"].between(10, 60);
+        script_.add(load);
+        script_.await(LoadDone{}, await_limit());
+        script_.add(StopLoad{});
     }
 
     Script& script_;
     NodeId victim_;
-    std::string name_;
     Draws draws_;
     bool has_lost_power_ = false;
 };
@@ -233,7 +244,8 @@ class StoreRound {
 void play_against_stores(Script& script) {
     if (script.draw().one_in(6)) {  // while the stores create their files
         script.wait_up_to(script.setup().disk.sync.max * 6);
-        script.add("crash all\nrestart all");
+        script.crash(Pick::all);
+        script.restart(Pick::all);
     }
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     script.write(nobody, Script::Answer::awaited);
@@ -262,19 +274,19 @@ class ApplicationGame {
     }
 
     void play() {
-        script_.add("await leader within {}", timeouts(5));
+        script_.await_leader(timeouts(5));
         const bool is_busy = draws_["busy"].one_in(3) && script_.setup().clients > 1;
         if (is_busy)
-            load(fmt::format("c2..c{}", script_.setup().clients),
-                 script_.timeout() / draws_["pace"].any_of({2, 8}), "");
+            script_.add(load({client(2), client(script_.setup().clients)},
+                             script_.timeout() / draws_["pace"].any_of({2, 8})));
         for (std::uint32_t left = draws_.between(4, 10); left > 0; --left) round();
         add_client_requests(nobody);
-        if (is_busy) script_.add("stop load");
+        if (is_busy) script_.add(StopLoad{});
     }
 
   private:
     NodeSet voters() const { return NodeSet::first(script_.setup().nodes); }
-    std::string timeouts(int count) const { return to_text(two_digits(script_.timeout() * count)); }
+    Duration timeouts(int count) const { return two_digits(script_.timeout() * count); }
     bool has_stalls() const { return script_.setup().raft.stalls != Ratio{}; }
 
     // Adds one round: a few requests, perhaps an administrator's request, and mostly one
@@ -293,7 +305,7 @@ class ApplicationGame {
             add_client_requests(victim);
         else
             interrupt(victim);
-        script_.add("restart all just in case\nawait converged within {}", timeouts(3));
+        restart_all();
     }
 
     // Adds a few client requests, with adapter operations before and after them, mostly on the
@@ -304,19 +316,34 @@ class ApplicationGame {
         operate(victim, script_.draw().between(0, 2));
     }
 
-    void load(const std::string& clients, Duration pause, const std::string& extent) {
-        script_.add("load {} {} on {} keys every 1us..{} {} just in case", clients,
-                    draws_["mix"].any_of({"put 60% get 40%", "put 50% delete 40% get 10%",
-                                          "append 70% get 30%",
-                                          "put 30% get 20% append 15% cas 15% delete 20%"}),
-                    draws_["keys"].any_of({1, 3, 3, 8}), to_text(two_digits(pause)), extent);
+    void restart_all() {
+        script_.restart(Pick::all).just_in_case();
+        script_.await(Converged{}, timeouts(3));
+    }
+
+    Load load(Range<NodeId> clients, Duration pause) const {
+        using enum OperationKind;
+        Load load;
+        load.clients = {clients};
+        load.mix = draws_["mix"].any_of<std::vector<Load::Share>>(
+            {{share_of(put, 60), share_of(get, 40)},
+             {share_of(put, 50), share_of(remove, 40), share_of(get, 10)},
+             {share_of(append, 70), share_of(get, 30)},
+             {share_of(put, 30), share_of(get, 20), share_of(append, 15), share_of(cas, 15),
+              share_of(remove, 20)}});
+        load.keys = draws_["keys"].any_of({1U, 3U, 3U, 8U});
+        load.every = {microseconds(1), two_digits(pause)};
+        load.is_precaution = true;
+        return load;
     }
 
     // Lets c1 send `count` requests, and waits a round trip for each. `await load done` would also
     // wait for the background load.
     void request(std::uint32_t count) {
         if (script_.setup().clients == 0) return;
-        load("c1", microseconds(100), fmt::format("for {} operations", count));
+        Load requests = load(client(1), microseconds(100));
+        requests.operations = count;
+        script_.add(requests);
         script_.wait(script_.trip() * count);
     }
 
@@ -324,8 +351,8 @@ class ApplicationGame {
         for (; count > 0 && !operations_.empty(); --count) {
             const NodeId server =
                 victim == nobody || script_.draw().one_in(3) ? script_.one_of(voters()) : victim;
-            script_.add("do {} on {}", operations_[script_.draw().index_below(operations_.size())],
-                        name_of(server));
+            script_.do_operation(operations_[script_.draw().index_below(operations_.size())],
+                                 server);
             script_.wait_up_to(script_.trip() * 2);
         }
     }
@@ -333,34 +360,39 @@ class ApplicationGame {
     // Takes the victim out for so long that it may need a snapshot, and lets it catch up under
     // load.
     void let_fall_behind(NodeId victim) {
-        const std::string name = name_of(victim);
-        const std::string_view fault =
-            script_.draw().any_of({"isolate", "isolate", "pause", "crash"});
-        script_.add("{} {} just in case", fault, name);
-        script_.add("await leader among all except {} within {}", name, timeouts(3));
+        // Half of the victims are isolated.
+        if (const std::size_t fault = script_.draw().index_below(4); fault < 2)
+            script_.isolate(victim).just_in_case();
+        else
+            script_.inject(victim, fault == 2 ? MachineFault(Pause{}) : Crash{}).just_in_case();
+        script_.await_leader_among(Who(Pick::all).without(victim), timeouts(3));
         operate(victim, script_.draw().between(0, 1));
         request(script_.draw().any_of({3U, 15U, 40U}));
         operate(nobody, script_.draw().between(0, 2));
-        if (script_.may_use(Feature::snapshots)) script_.add("snapshot leader");
+        if (script_.may_use(Feature::snapshots)) script_.snapshot(Pick::leader);
         script_.wait_up_to(script_.timeout() * script_.draw().any_of({1, 1, 8}));
         // One of these three steps ends the fault that was drawn above.
-        script_.add("heal\nresume {0} just in case\nrestart {0} just in case", name);
-        if (script_.uses_tactic("while catching up", 3)) schedule_crash(name);
+        script_.heal();
+        script_.inject(victim, Resume{}).just_in_case();
+        script_.restart(victim).just_in_case();
+        if (script_.uses_tactic("while catching up", 3)) schedule_crash(victim);
         add_client_requests(victim);
     }
 
     void interrupt(NodeId victim) {
-        const std::string who = script_.uses_tactic("all at once", 3) ? "all" : name_of(victim);
-        if (script_.draw().one_in(5))
-            return script_.add("{} {} just in case",
-                               script_.draw().any_of({"crash", "kill", "stop"}), who);
+        const Who who = script_.uses_tactic("all at once", 3) ? Who(Pick::all) : victim;
+        if (script_.draw().one_in(5)) {
+            using enum CrashStyle;
+            script_.crash(who, script_.draw().any_of<Crash>({{}, {killed}, {stopped}}))
+                .just_in_case();
+            return;
+        }
         const bool begins_first = script_.draw().one_in(2);
         if (begins_first) operate(victim, 1);
         schedule_crash(who);
         if (!begins_first) operate(victim, 1);
         if (operations_.empty() || script_.draw().one_in(2)) request(script_.draw().between(1, 3));
-        script_.add("await {} is down within {}", name_of(victim),
-                    to_text(two_digits(script_.timeout() / 2)));
+        script_.await_role(victim, Role::down, two_digits(script_.timeout() / 2));
     }
 
     // Crashes the victim during or just after the background work of an adapter operation. No write
@@ -371,30 +403,34 @@ class ApplicationGame {
             script_.wait(script_.trip());
             operate(victim, 1);
             script_.wait_up_to(script_.timeout() / script_.draw().any_of({16, 4, 1}));
-            script_.add("{} {} just in case\nrestart all just in case\nawait converged within {}",
-                        script_.draw().any_of({"crash", "kill"}), name_of(victim), timeouts(3));
+            script_.crash(victim, script_.draw().any_of<Crash>({{}, {CrashStyle::killed}}))
+                .just_in_case();
+            restart_all();
         }
     }
 
     // Schedules a crash at a random write, sync, answer, or stall. If that doesn't occur in this
     // round, the crash happens in a later one.
-    void schedule_crash(const std::string& who) {
+    void schedule_crash(const Who& who) {
         const Draws draws = script_.draw();
-        std::string_view moment = draws.any_of({"after answer", "after answer", "before write",
-                                                "before sync", "before sync", "after sync"});
-        if (has_stalls() && draws["stall"].one_in(2)) moment = "during stall";
+        using enum CrashAt::IoAction;
+        CrashAt moment = draws.any_of({after_io(answer), after_io(answer), before_io(write),
+                                       before_io(sync), before_io(sync), after_io(sync)});
+        if (has_stalls() && draws["stall"].one_in(2)) moment = after_io(stall);
         const std::uint32_t most =
-            moment == "after answer" ? 2 : draws["most"].any_of({2U, 5U, 12U});
-        script_.add("{} {} {} #{} just in case", draws["how"].any_of({"crash", "kill"}), who,
-                    moment, draws.between(1, most));
+            moment.action == answer ? 2 : draws["most"].any_of({2U, 5U, 12U});
+        moment.nth = draws.between(1, most);
+        Crash crash = draws["how"].any_of<Crash>({{}, {CrashStyle::killed}});
+        crash.at = moment;
+        script_.crash(who, crash).just_in_case();
     }
 
     void administer() {
         const bool transfers = script_.may_use(Feature::transfers) && script_.draw().one_in(3);
         if (!transfers && !script_.may_use(Feature::membership)) return;
-        script_.add("chaos for {}\n    {} every {} just in case", timeouts(2),
-                    transfers ? "transfer leadership" : "members by one",
-                    to_text(two_digits(script_.timeout() / 2)));
+        using enum ChaosRequest::Kind;
+        script_.chaos(timeouts(2), {optional_clause(ChaosRequest{transfers ? transfer : one_member},
+                                                    two_digits(script_.timeout() / 2))});
     }
 
     Script& script_;
@@ -412,6 +448,10 @@ void play_against_application(Script& script, const std::vector<std::string>& op
 
 namespace {
 
+Who survivor() {
+    return Who::named("survivor");
+}
+
 void write_and_read_a_little(Script& script) {
     for (std::uint32_t left = script.draw().between(1, 4); left > 0; --left)
         script.write(nobody, Script::Answer::awaited);
@@ -419,37 +459,39 @@ void write_and_read_a_little(Script& script) {
 }
 
 void await_some_leader(Script& script) {
-    script.add("await leader within {}", to_text(two_digits(script.timeout() * 20)));
+    script.await_leader(two_digits(script.timeout() * 20));
 }
 
 // A library has to find the old members in its snapshot as well as in its log.
 void perhaps_snapshot_survivor(Script& script) {
     if (!script.may_use(Feature::snapshots) || !script.draw().one_in(2)) return;
-    script.add("snapshot survivor");
+    script.snapshot(survivor());
     script.wait_up_to(script.round() * 2);
 }
 
 // A survivor that was cut off lacks committed entries. If it led, it also has others of its own.
 void cut_off_survivor(Script& script) {
-    script.add("partition survivor | rest");
+    script.partition(survivor(), Pick::rest);
     script.write(nobody, Script::Answer::ignored);
     script.wait_up_to(script.timeout() * 4);
     write_and_read_a_little(script);
-    script.add("heal");
+    script.heal();
 }
 
 void end_survivor(Script& script) {
     if (script.draw().one_in(2)) script.write(nobody, Script::Answer::ignored);
     script.wait_up_to(script.trip());
-    script.add("{} survivor", script.draw().any_of({"stop", "kill", "crash"}));
+    script.crash(survivor(),
+                 script.draw().any_of<Crash>({{CrashStyle::stopped}, {CrashStyle::killed}, {}}));
 }
 
 void force_from_survivor(Script& script) {
     if (script.draw().one_in(4)) {
-        script.add("restart survivor just in case");
-        script.add("crash survivor after write #{} just in case", script.draw().between(1, 4));
+        script.restart(survivor()).just_in_case();
+        const CrashAt moment = after_io(CrashAt::IoAction::write, script.draw().between(1, 4));
+        script.crash(survivor(), {.at = moment}).just_in_case();
     }
-    script.add("force cluster from survivor");
+    script.request(Administration::Kind::force_cluster, survivor());
     write_and_read_a_little(script);
 }
 
@@ -458,7 +500,7 @@ void force_from_survivor(Script& script) {
 void play_forced_cluster(Script& script) {
     const Setup& setup = script.setup();
     const NodeSet spares = script.servers() - NodeSet::first(setup.nodes + setup.learners);
-    script.add("let survivor = {}", name_of(script.one_of(NodeSet::first(setup.nodes))));
+    script.let("survivor", script.one_of(NodeSet::first(setup.nodes)));
     await_some_leader(script);
     write_and_read_a_little(script);
     script.wait(script.round());
@@ -470,13 +512,13 @@ void play_forced_cluster(Script& script) {
 
     for (std::uint32_t left = script.draw().between(1, 3); left > 0; --left) {
         if (!spares.is_empty() && script.draw().one_in(2)) {
-            script.add("add {}", name_of(script.one_of(spares)));
+            script.request(Administration::Kind::add, script.one_of(spares));
             script.wait_up_to(script.timeout() * 4);
         }
         perhaps_snapshot_survivor(script);
         end_survivor(script);
         if (script.draw().one_in(6)) force_from_survivor(script);
-        script.add("restart survivor just in case");
+        script.restart(survivor()).just_in_case();
         await_some_leader(script);
         script.read(nobody, Script::Answer::awaited);
         write_and_read_a_little(script);

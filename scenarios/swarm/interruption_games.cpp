@@ -34,29 +34,34 @@ void interrupt_change(Script& script) {
     const NodeSet newcomers = script.reached() - voters;
     const bool may_demote = script.may_use(Feature::learners) && script.may_use(Feature::demotion);
     NodeSet new_voters = voters;
-    std::string request;
+    using enum Administration::Kind;
+    Administration::Kind kind = members;
+    NodeSet who;
+    NodeSet demoted;
     if (script.may_use(Feature::joint_consensus) && draws["joint"].one_in(3)) {
         const NodeSet choices = draws["anybody"].one_in(3) ? script.servers() : script.reached();
         new_voters = script.random_superset({}, choices, draws.between(1, choices.size() + 1));
-        request = "members " + names_of(new_voters);
-        if (may_demote && !(voters - new_voters).is_empty() && draws["demotes"].one_in(2))
-            request += " learners " + names_of(voters - new_voters);
+        who = new_voters;
+        if (may_demote && draws["demotes"].one_in(2)) demoted = voters - new_voters;
     } else if (!newcomers.is_empty() && draws["grows"].one_in(2)) {
         new_voters = voters | script.random_superset({}, newcomers, draws.between(1, 2));
-        request = "add " + names_of(new_voters - voters);
+        kind = add;
+        who = new_voters - voters;
     } else {
         const NodeSet choices = absent.is_empty() || draws["anybody"].one_in(4) ? voters : absent;
         new_voters = voters - script.random_superset({}, choices, draws.any_of({1U, 1U, 2U}));
-        const bool demotes = may_demote && draws["demotes"].one_in(4);
-        request = demotes ? fmt::format("add {} as learner", names_of(voters - new_voters))
-                          : "remove " + names_of(voters - new_voters);
+        kind = may_demote && draws["demotes"].one_in(4) ? add_learner : remove;
+        who = voters - new_voters;
     }
     if (new_voters.size() < script.fewest_voters()) return;
     voters = new_voters;
     // Each further heartbeat takes the change into its next phase.
     const Duration lasting =
         script.setup().raft.heartbeat * draws["phases"].any_of({0, 0, 1, 2, 4}) + milliseconds(1);
-    script.add("{} for {}", request, to_text(lasting));
+    if (kind == members)
+        script.change_members(who, demoted, lasting);
+    else
+        script.request(kind, who, lasting);
     script.wait(lasting);
 }
 
@@ -71,11 +76,11 @@ void read_during_demotions(Script& script) {
     const NodeSet few = script.random_superset(NodeSet::of(leader), voters, script.fewest_voters());
     const Duration time_per_change = script.round() * 2;
     for (int round = 0; round < 3 && few != voters; ++round) {
-        script.add("members {} learners {} for 1ms", names_of(few), names_of(voters - few));
+        script.change_members(few, voters - few, milliseconds(1));
         script.wait_up_to(script.trip() * 2);
         script.read(leader, Script::Answer::ignored);
         script.wait(time_per_change);
-        script.add("members {} for {}", names_of(voters), to_text(time_per_change));
+        script.change_members(voters, {}, time_per_change);
         script.wait(time_per_change);
     }
 }
@@ -89,16 +94,16 @@ void interrupt_transfer(Script& script) {
     const NodeId heir = script.one_of(voting_followers(script));
     const bool is_late = draws["late"].one_in(3);
     if (!draws["apart"].one_in(3)) script.connect_only(script.servers());
-    if (is_late) script.add("hold timeout_now from {} to {}", name_of(leader), name_of(heir));
-    script.add("transfer leadership to {} for 1ms", name_of(heir));
+    if (is_late) script.hold(MessageKind::timeout_now, from_to(leader, heir));
+    script.transfer_to(heir);
     if (is_late) {  // the leader has given up when the message arrives
         script.wait(script.timeout() * draws["how late"].any_of({3, 6}) / 2);
         script.write(leader, Script::Answer::awaited);
-        script.add("release timeout_now from {} to {}", name_of(leader), name_of(heir));
+        script.release(MessageKind::timeout_now, from_to(leader, heir));
     }
-    const std::string_view phase = draws["phase"].any_of({"", "candidate", "candidate", "leader"});
-    if (!phase.empty())
-        script.add("await {} is {} within {}", name_of(heir), phase, to_text(script.timeout()));
+    const auto phase = draws["phase"].any_of<std::optional<Role>>(
+        {std::nullopt, Role::candidate, Role::candidate, Role::leader});
+    if (phase) script.await_role(heir, *phase, script.timeout());
     if (draws["fails"].one_in(2)) return interrupt_exchange(script, heir);
     // If the leader has no voting follower, `heir` is any server, and may be the leader itself.
     script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(heir));
@@ -124,19 +129,21 @@ void interrupt_snapshot(Script& script) {
         script.write(leader, Script::Answer::awaited);
     // This adds no step. It updates the script's guess of which servers have the writes.
     script.position.replicate(script.reached());
-    script.add("snapshot {}", name_of(leader));
+    script.snapshot(leader);
     if (draws["late"].one_in(3))
-        script.add("hold install_snapshot #1 from {} to {} for {}", name_of(leader),
-                   name_of(behind), to_text(script.timeout() * draws.between(1, 3)));
+        script.hold(MessageKind::install_snapshot, from_to(leader, behind))
+            .nth(1)
+            .lasting(script.timeout() * draws.between(1, 3));
     script.connect_only(script.servers());
-    script.await_message(draws.any_of({"install_snapshot", "install_snapshot_reply"}),
-                         draws["chunk"].any_of({1U, 1U, 2U, 4U}));
+    script.await_message(
+        draws.any_of({MessageKind::install_snapshot, MessageKind::install_snapshot_reply}),
+        draws["chunk"].any_of({1U, 1U, 2U, 4U}));
     for (int restarts = draws["restarts"].any_of({1, 4, 8}); has_chunks && restarts > 0;
          --restarts) {
-        script.add("isolate {} for {}", name_of(behind), to_text(script.trip()));
+        script.isolate(behind).lasting(script.trip());
         script.wait(script.trip());  // its chunks are durable by then
         script.reboot(NodeSet::of(behind));
-        script.await_message("install_snapshot_reply", 2);
+        script.await_message(MessageKind::install_snapshot_reply, 2);
     }
     interrupt_exchange(script, behind);
 }
@@ -146,27 +153,25 @@ void interrupt_snapshot(Script& script) {
 void interrupt_candidate(Script& script) {
     const NodeId leader = script.position.leader;
     const NodeId candidate = script.one_of(voting_followers(script));
-    const std::string name = name_of(candidate);
     const auto campaign = [&] {
         script.hasten_election(candidate);
-        script.add("await {} is candidate within {}", name, to_text(script.timeout() * 2));
+        script.await_role(candidate, Role::candidate, script.timeout() * 2);
     };
     script.connect_only(script.servers());
     // With this disk, no save ends before the restart. So the candidate forgets its new term, and
     // may campaign in the same term again.
-    if (!script.draw().one_in(4))
-        script.add("disk {} slow by {}", name, to_text(script.timeout() * 10));
+    if (!script.draw().one_in(4)) script.inject(candidate, DiskSlow{script.timeout() * 10});
     script.write(leader, Script::Answer::awaited);
     script.position.replicate(script.servers() - NodeSet::of(candidate));
     // Cut off the leader, unless it is the candidate itself, for lack of a follower that votes.
     script.connect_only((script.servers() - NodeSet::of(leader)) | NodeSet::of(candidate));
     campaign();
-    script.add("hold request_vote_reply from {} to {}", names_of(script.servers()), name);
+    script.hold(MessageKind::request_vote_reply, from_to(script.servers(), candidate));
     script.wait(script.trip());
     script.reboot(NodeSet::of(candidate));
-    script.add("disk {} mends", name);
+    script.inject(candidate, DiskMends{});
     campaign();
-    script.add("release any from {} to {}", names_of(script.servers()), name);
+    script.release(MessageKind::any, from_to(script.servers(), candidate));
     script.wait(script.trip() * 2);
 }
 
@@ -179,27 +184,27 @@ void interrupt_voter(Script& script) {
     const NodeSet followers = voting_followers(script);
     const NodeSet voters = script.random_superset({}, followers, followers.size() / 2);
     if (voters.is_empty()) return;
-    const std::string names = names_of(voters);
-    const std::string timeout = to_text(script.timeout() * 2);
+    const Duration timeout = script.timeout() * 2;
     script.repair();
-    script.add("crash {} just in case", names);
+    script.crash(voters).just_in_case();
     script.reboot(NodeSet::of(stale));
     script.elect(script.one_of(followers - voters));
-    script.add("crash {} just in case\nrestart {} just in case", name_of(stale), names);
+    script.crash(stale).just_in_case();
+    script.restart(voters).just_in_case();
     // The voters come back, and get a write of the new leader, which the old one misses.
     script.wait(script.setup().raft.heartbeat);
     script.write(script.position.leader, Script::Answer::awaited);
     script.wait(script.trip());
     script.position.replicate(followers);
-    script.add("crash {} just in case", names_of(followers - voters));
+    script.crash(followers - voters).just_in_case();
     // With everyone else down, the voters time out. Their next saves are those of a new term.
-    script.add("crash {} after {} #{}", names, draws.one_in(4) ? "write" : "sync",
-               draws.between(1, 3));
-    script.add("await {} is down within {}", names, timeout);
-    script.add("restart {} just in case", name_of(stale));
+    using enum CrashAt::IoAction;
+    script.crash(voters, {.at = after_io(draws.one_in(4) ? write : sync, draws.between(1, 3))});
+    script.await_role(voters, Role::down, timeout);
+    script.restart(stale).just_in_case();
     script.hasten_election(stale);
-    script.add("await {} is candidate within {}", name_of(stale), timeout);
-    script.add("restart {} just in case", names);
+    script.await_role(stale, Role::candidate, timeout);
+    script.restart(voters).just_in_case();
     script.wait(script.trip() * 3);
     script.repair();
 }
@@ -212,12 +217,12 @@ void interrupt_follower(Script& script) {
     for (const NodeId id :
          script.random_superset({}, voting_followers(script), script.draw().between(1, 3))) {
         const bool loses_rejections = script.draw().one_in(3);
-        script.add("isolate {} for {}", name_of(id),
-                   to_text(script.trip() + (loses_rejections ? Duration{} : script.timeout())));
+        script.isolate(id).lasting(script.trip() +
+                                   (loses_rejections ? Duration{} : script.timeout()));
         if (loses_rejections) {
             script.write(script.position.leader, Script::Answer::ignored);
-            script.add("drop append_entries_reply from {} to all for {}", name_of(id),
-                       to_text(script.timeout() * 2));
+            script.drop(MessageKind::append_entries_reply, from_to(id, Pick::all))
+                .lasting(script.timeout() * 2);
         }
         script.wait(script.timeout() * 2);
     }
@@ -225,37 +230,39 @@ void interrupt_follower(Script& script) {
 }
 
 void interrupt_writes(Script& script) {
-    const std::string followers = names_of(script.servers() - NodeSet::of(script.position.leader));
+    const NodeSet followers = script.servers() - NodeSet::of(script.position.leader);
     script.connect_only(script.servers());
     for (std::uint32_t rounds = script.draw().between(1, 5); rounds > 0; --rounds) {
-        script.add("crash {} after write #1 just in case", followers);
+        script.crash(followers, {.at = after_io(CrashAt::IoAction::write)}).just_in_case();
         script.write(script.position.leader, Script::Answer::ignored);
         script.wait(script.trip());
-        script.add("restart {} just in case", followers);
+        script.restart(followers).just_in_case();
     }
 }
 
 void set_clocks_back(Script& script) {
     script.connect_only(script.servers());
     script.wait(script.round());
-    script.add("clock {} -{}", names_of(script.servers()), to_text(script.timeout() * 10));
+    script.inject(script.servers(), ClockStep{script.timeout() * -10});
     if (script.draw().one_in(3)) return script.wait(script.timeout());
-    script.add("isolate {} for {}", name_of(script.position.leader), to_text(script.timeout() * 4));
+    script.isolate(script.position.leader).lasting(script.timeout() * 4);
     script.wait(script.timeout() * 4);
 }
 
 void interrupt_replacement(Script& script) {
-    const std::string timeout = to_text(script.timeout() * 4);
+    const Duration timeout = script.timeout() * 4;
     script.repair();
-    script.add("await converged within {}\nlet replaced = follower", timeout);
-    script.add("hold append_entries_reply from replaced to leader");
+    script.await(Converged{}, timeout);
+    const Who replaced = script.let("replaced", Pick::follower);
+    script.hold(MessageKind::append_entries_reply, from_to(replaced, Pick::leader));
     script.write(script.position.leader, Script::Answer::awaited);
     script.wait(script.round());
-    script.add("wipe replaced\nremove replaced for {}", to_text(script.timeout()));
+    script.inject(replaced, Wipe{});
+    script.request(Administration::Kind::remove, replaced, script.timeout());
     script.wait(script.timeout() + script.trip());
-    script.add("add replaced for {}", timeout);
+    script.request(Administration::Kind::add, replaced, timeout);
     script.wait_up_to(script.timeout());
-    script.add("release");
+    script.release();
 }
 
 }  // namespace whitewater::scenarios

@@ -1,10 +1,13 @@
 // Picks a handwritten scenario to begin a run with, and varies its settings, steps, and end.
 #include "scenarios/swarm/openings.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/swarm/opponent.hpp"
 #include "scenarios/swarm/shares.hpp"
@@ -134,13 +137,22 @@ std::optional<Action> varied(Action action, const Draws& draws) {
     return action;
 }
 
-std::string steps_after_opening(const Draws& draws, const Setup& setup, const Swarm& swarm) {
+std::vector<Step> steps_after_opening(const Draws& draws, const Setup& setup, const Swarm& swarm) {
     if (draws["nothing"].one_in(3)) return {};
     if (draws["chaos"].one_in(3)) return random_steps(draws, setup, swarm);
     Script script(draws, setup, unused_features(draws, swarm));
     if (draws["repairs"].one_in(2)) script.repair();
     play_terms(script, draws["terms"].between(1, 3));
-    return script.text();
+    return script.take_paragraph();
+}
+
+// Returns true if there is no step, or a `repeat` block has lost all of its own.
+bool has_empty_block(const std::vector<Step>& steps) {
+    for (std::size_t i = 0; i < steps.size(); ++i)
+        if (std::holds_alternative<Repeat>(steps[i].action) &&
+            (i + 1 == steps.size() || steps[i + 1].depth <= steps[i].depth))
+            return true;
+    return steps.empty();
 }
 
 }  // namespace
@@ -155,11 +167,11 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     const std::optional<Swarm> fitted_swarm = swarm_for_opening(opening.value(), swarm);
     if (!fitted_swarm) return std::nullopt;
 
-    Scenario head;
-    head.setup = random_setup(draws, *fitted_swarm);
-    head.setup.seed = seed;
+    Scenario variant;
+    variant.setup = random_setup(draws, *fitted_swarm);
+    variant.setup.seed = seed;
     // With other settings and missing steps, a step may time out or match no server.
-    head.setup.is_lenient = true;
+    variant.setup.is_lenient = true;
     const std::vector<Step>& steps = opening.value().steps;
     const auto step_count = static_cast<std::uint32_t>(steps.size());
     const std::uint32_t kept_steps =
@@ -167,19 +179,19 @@ std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, s
     for (std::uint32_t i = 0; i < kept_steps; ++i) {
         std::optional<Action> action = varied(steps[i].action, draws[std::to_string(i)]);
         if (!action) continue;
-        head.steps.emplace_back().action = std::move(*action);
-        head.steps.back().depth = steps[i].depth;
+        variant.steps.emplace_back().action = std::move(*action);
+        variant.steps.back().depth = steps[i].depth;
     }
-    // The random steps come as text, so print the head, and parse both together.
-    label(head);
-    Result<Scenario> whole =
-        parse(fmt::format("# It begins like @{}.\n\n{}\n{}", chosen.name, print(head),
-                          steps_after_opening(draws, head.setup, *fitted_swarm)),
-              fmt::format("swarm {}", seed));
-    if (!whole) return std::nullopt;  // for example, a `repeat` block has lost its steps
-    for (const Feature feature : features_of(whole.value()))
+    for (Step& step : steps_after_opening(draws, variant.setup, *fitted_swarm))
+        variant.steps.push_back(std::move(step));
+    if (has_empty_block(variant.steps)) return std::nullopt;
+    variant.steps.front().layout.above = {""};
+    variant.source.setup = lines_for(variant.setup);
+    variant.source.setup.front().layout.above = {fmt::format("# It begins like @{}.", chosen.name),
+                                                 ""};
+    for (const Feature feature : features_of(variant))
         if (swarm.missing.contains(feature)) return std::nullopt;
-    return std::move(whole.value());
+    return variant;
 }
 
 }  // namespace whitewater::scenarios

@@ -22,7 +22,7 @@ struct Opening {
 std::span<const Opening> openings();
 
 // Returns a scenario that begins like a randomly chosen handwritten one. Returns nullopt if that
-// one conflicts with the swarm's settings or its Raft.
+// one conflicts with the swarm's settings or its Raft. The result has no labels yet.
 std::optional<Scenario> varied_opening(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
 
 }  // namespace whitewater::scenarios

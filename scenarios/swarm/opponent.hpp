@@ -6,17 +6,15 @@
 // minority gets, leaders that return, and messages of earlier terms and lives.
 #pragma once
 
-#include <fmt/format.h>
-
 #include <array>
 #include <cstdint>
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "scenarios/language/scenario.hpp"
 #include "scenarios/swarm/draws.hpp"
+#include "scenarios/swarm/step_writer.hpp"
 
 namespace whitewater::scenarios {
 
@@ -50,13 +48,12 @@ struct ExpectedCluster {
 // for an election, a message, or an answer. But `position` is only a guess, so they need `lenient
 // on`. A wrong guess can't cause a false alarm, because a correct Raft survives these steps in any
 // state.
-class Script {
+class Script : public StepWriter {
   public:
     // The steps use only the clients from `first_client` on, and none of the `missing` features.
     Script(const Draws& draws, const Setup& setup, std::set<Feature> missing,
            std::uint32_t first_client = 1);
 
-    const std::string& text() const { return text_; }
     const Setup& setup() const { return setup_; }
     NodeSet servers() const { return NodeSet::first(setup_.machines()); }
     NodeSet reached() const { return reached_; }  // the group of the last connect_only()
@@ -82,14 +79,10 @@ class Script {
     NodeSet random_superset(NodeSet group, NodeSet from, std::uint32_t size);
 
     // -- Steps ------------------------------------------------------------------------------------
-    template <class... Values>
-    void add(fmt::format_string<Values...> step, Values&&... values) {
-        text_ += fmt::format(step, std::forward<Values>(values)...) + "\n";
-    }
     void wait(Duration time);
     void wait_up_to(Duration time);
     // Waits until the `count`-th message of this kind is on its way.
-    void await_message(std::string_view kind, std::uint32_t count);
+    void await_message(MessageKind kind, std::uint32_t count);
     // Lets only the servers in `group` communicate. The others are partitioned, crashed, or paused.
     void connect_only(NodeSet group);
     // Ends all faults but those of clocks.
@@ -98,7 +91,7 @@ class Script {
     // Restarts a server, and crashes it again between two of the saves with which it catches up.
     void restart_halfway(NodeId id);
     // Lets the next snapshot or restore of these servers fail, if the Raft has such calls.
-    void fail_state_machine(const std::string& who);
+    void fail_state_machine(Who who);
     // Delays the syncs that the server begins within the next round trip.
     void delay_syncs(NodeId id, Duration by);
     void elect(NodeId candidate);
@@ -120,7 +113,8 @@ class Script {
   private:
     enum class Exclusion : std::uint8_t { partition, isolation, crash, pause };
 
-    void operate(const std::string& operation, NodeId via, Answer answer);
+    NodeId next_client();
+    void await_answer(NodeId sender);
 
     Draws draws_;
     Setup setup_;
@@ -128,13 +122,12 @@ class Script {
     std::uint32_t first_client_;
     Exclusion exclusion_;
     NodeSet reached_;
-    std::string text_;
     std::uint32_t choices_ = 0;
     std::uint32_t operations_ = 0;
 };
 
-// Returns the scenario with the setup and the steps of the script.
-Scenario game_of(const Script& script);
+// Returns the scenario with the setup and the steps of the script. It has no labels yet.
+Scenario game_of(Script script);
 
 // The number of clients with which the scripted attacks work best.
 inline constexpr std::uint32_t clients_of_opponent = 6;

@@ -1,11 +1,13 @@
 // Writes the basic steps of an opponent.
 #include "scenarios/swarm/opponent.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <utility>
 
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/swarm/random_scenario.hpp"
-#include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
 
@@ -63,16 +65,17 @@ NodeSet Script::random_superset(NodeSet group, NodeSet from, std::uint32_t size)
 }
 
 void Script::wait(Duration time) {
-    add("wait {}", to_text(two_digits(time)));
+    add(Wait{two_digits(time)});
 }
 
 void Script::wait_up_to(Duration time) {
     wait(time * draw().between(1, 100) / 100);
 }
 
-void Script::await_message(std::string_view kind, std::uint32_t count) {
-    add("let moment{0} = now\nawait messages {1} >= {2} since moment{0} within {3}", ++choices_,
-        kind, count, to_text(timeout()));
+void Script::await_message(MessageKind kind, std::uint32_t count) {
+    const std::string moment = "moment" + std::to_string(++choices_);
+    let_now(moment);
+    await_messages({kind, {}, count, moment}, timeout());
 }
 
 // Adds steps that let only the servers in `group` communicate. Each script keeps the others out in
@@ -86,56 +89,59 @@ void Script::connect_only(NodeSet group) {
     if (exclusion_ == Exclusion::crash || exclusion_ == Exclusion::pause) {
         const bool crashes = exclusion_ == Exclusion::crash;
         if (!(before - group).is_empty())
-            add("{} {} just in case", crashes ? "crash" : "pause", names_of(before - group));
+            inject(before - group, crashes ? MachineFault(Crash{}) : Pause{}).just_in_case();
         if (!(group - before).is_empty())
-            add("{} {} just in case", crashes ? "restart" : "resume", names_of(group - before));
+            inject(group - before, crashes ? MachineFault(Restart{}) : Resume{}).just_in_case();
     } else if (others.is_empty()) {
         // A new partition replaces the old one, and ends at once. `heal` would free held messages.
-        add("partition {} | rest for 1us", names_of(before));
+        partition(before, Pick::rest).lasting(microseconds(1));
     } else {
         // A server that no group names is alone, so naming only one of the others isolates them
         // all.
-        add("partition {} | {}", names_of(group),
-            exclusion_ == Exclusion::partition ? names_of(others) : name_of(others.lowest()));
+        partition(group,
+                  exclusion_ == Exclusion::partition ? others : NodeSet::of(others.lowest()));
     }
 }
 
 void Script::repair() {
     reached_ = servers();
-    add("heal\ndisk {0} mends\nresume {0} just in case\nrestart {0} just in case",
-        names_of(servers()));
+    heal();
+    inject(servers(), DiskMends{});
+    inject(servers(), Resume{}).just_in_case();
+    restart(servers()).just_in_case();
 }
 
 void Script::reboot(NodeSet who) {
-    if (!who.is_empty())
-        add("crash {0} {1} just in case\nrestart {0} just in case", names_of(who),
-            draw().one_in(4) ? "" : "losing");
+    if (who.is_empty()) return;
+    crash(who, draw().one_in(4) ? Crash{} : Crash{CrashStyle::losing}).just_in_case();
+    restart(who).just_in_case();
 }
 
 // One message brings all that the server has missed, so it may save a term, a snapshot, entries,
 // and a commit index for one event. `keeping` spares the first of them, even if they don't block.
 void Script::restart_halfway(NodeId id) {
     const std::uint32_t write = draw().any_of({2U, 2U, 2U, 3U, 4U});
-    add("restart {0} just in case\ncrash {0} keeping before write #{1} just in case\n"
-        "await {0} is down within {2}",
-        name_of(id), write, to_text(two_digits(round() * 4)));
+    restart(id).just_in_case();
+    crash(id, {CrashStyle::keeping, before_io(CrashAt::IoAction::write, write)}).just_in_case();
+    await_role(id, Role::down, two_digits(round() * 4));
 }
 
 bool Script::may_fail_state_machine() const {
     return may_use(Feature::snapshots) && can_meet(step_row("failing state machine"), missing_);
 }
 
-void Script::fail_state_machine(const std::string& who) {
-    if (may_fail_state_machine())
-        add("apply {} fails {} once just in case", who, draw().any_of({"snapshot", "restore"}));
+void Script::fail_state_machine(Who who) {
+    if (!may_fail_state_machine()) return;
+    const auto call = draw().any_of({StateMachineCall::snapshot, StateMachineCall::restore});
+    inject(std::move(who), ApplyFails{call}).just_in_case();
 }
 
 void Script::delay_syncs(NodeId id, Duration by) {
-    add("disk {} slow by {} for {}", name_of(id), to_text(by), to_text(trip()));
+    inject(id, DiskSlow{by}).lasting(trip());
 }
 
 void Script::elect(NodeId candidate) {
-    add("elect {} within {}", name_of(candidate), to_text(two_digits(timeout() * 4)));
+    add(Elect{Who(candidate), two_digits(timeout() * 4)});
     if (candidate != position.leader) position.previous = std::exchange(position.leader, candidate);
     position.replicate({});
 }
@@ -146,39 +152,43 @@ bool Script::may_freeze_clocks() const {
 }
 
 void Script::freeze_clock(NodeId leader) {
-    if (may_freeze_clocks()) add("clock {} freezes", name_of(leader));
+    if (may_freeze_clocks()) inject(leader, ClockFreeze{});
 }
 
 void Script::hasten_election(NodeId id) {
-    if (!has_leases()) add("clock {} +{}", name_of(id), to_text(timeout() * 2));
+    if (!has_leases()) inject(id, ClockStep{timeout() * 2});
 }
 
 void Script::write(NodeId via, Answer answer, std::uint32_t size) {
-    operate(fmt::format("put x {:x>{}}", first_client_ * 100 + operations_, size), via, answer);
+    if (setup_.clients < first_client_) return;
+    std::string value = fmt::format("{:x>{}}", first_client_ * 100 + operations_, size);
+    const NodeId sender = next_client();
+    put(sender, std::move(value), via == nobody ? Who(Pick::leader) : via);
+    if (answer == Answer::awaited) await_answer(sender);
 }
 
 void Script::read(NodeId via, Answer answer) {
-    operate("get x", via, answer);
-}
-
-// Adds a client operation. The clients take turns, because each may still wait for an isolated
-// leader.
-void Script::operate(const std::string& operation, NodeId via, Answer answer) {
     if (setup_.clients < first_client_) return;
-    const std::uint32_t who = first_client_ + operations_++ % (setup_.clients - first_client_ + 1);
-    add("c{} {} via {}", who, operation, via == nobody ? "leader" : name_of(via));
-    if (answer == Answer::awaited)
-        add("await c{} idle within {}", who, to_text(two_digits(trip() * 4)));
+    const NodeId sender = next_client();
+    get(sender, via == nobody ? Who(Pick::leader) : via);
+    if (answer == Answer::awaited) await_answer(sender);
 }
 
-Scenario game_of(const Script& script) {
-    Scenario head;
-    head.setup = script.setup();
-    head.setup.is_lenient = true;
-    Result<Scenario> game =
-        parse(print(head) + "\n" + script.text(), fmt::format("swarm {}", head.setup.seed));
-    CHECK(bool(game), "the opponent wrote a wrong step: {}", to_text(game.errors().front()));
-    return std::move(game.value());
+// The clients take turns, because each may still wait for an isolated leader.
+NodeId Script::next_client() {
+    return client(first_client_ + operations_++ % (setup_.clients - first_client_ + 1));
+}
+
+void Script::await_answer(NodeId sender) {
+    await(ClientIdle{sender}, two_digits(trip() * 4));
+}
+
+Scenario game_of(Script script) {
+    Scenario game;
+    game.setup = script.setup();
+    game.setup.is_lenient = true;
+    game.steps = script.take_paragraph();
+    return game;
 }
 
 }  // namespace whitewater::scenarios

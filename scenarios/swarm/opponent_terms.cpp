@@ -36,8 +36,8 @@ class TermOfGame {
         script_.connect_only(voters);
         if (script_.uses_tactic("voters restart", 3)) script_.reboot(voters - alone);
         if (script_.uses_tactic("late votes", 6))
-            script_.add("hold request_vote_reply #{} from {} to {}", script_.draw().between(1, 2),
-                        names_of(script_.servers()), name_of(candidate));
+            script_.hold(MessageKind::request_vote_reply, from_to(script_.servers(), candidate))
+                .nth(script_.draw().between(1, 2));
         script_.elect(candidate);
     }
 
@@ -126,8 +126,7 @@ class TermOfGame {
         // Release what delay_messages_or_disk() has held for this server, in this or an earlier
         // term.
         if (script_.uses_tactic("late answers", 2)) {
-            script_.add("release any from {} to {}", names_of(script_.servers()),
-                        name_of(leader_id));
+            script_.release(MessageKind::any, from_to(script_.servers(), leader_id));
             script_.wait(script_.trip());
         }
         position_.replicate(script_.reached());
@@ -139,19 +138,20 @@ class TermOfGame {
     // in which their receiver leads again.
     void delay_messages_or_disk() {
         const Draws draws = script_.draw();
-        const std::string leader_name = name_of(position_.leader);
-        const std::string peer = name_of(script_.one_of(script_.reached() - leader()));
+        const NodeId leader_id = position_.leader;
+        const NodeId peer = script_.one_of(script_.reached() - leader());
         if (script_.uses_tactic("late answers", 2))
-            script_.add("hold append_entries_reply from {} to {}",
-                        draws["all"].one_in(3) ? names_of(script_.servers()) : peer, leader_name);
+            script_.hold(
+                MessageKind::append_entries_reply,
+                from_to(draws["all"].one_in(3) ? Who(script_.servers()) : peer, leader_id));
         if (script_.uses_tactic("late requests", 4))
-            script_.add("hold append_entries #{} from {} to {} for {}", draws.between(1, 2),
-                        leader_name, peer,
-                        to_text(draws.any_of({script_.trip() * 2, script_.timeout() * 2})));
+            script_.hold(MessageKind::append_entries, from_to(leader_id, peer))
+                .nth(draws.between(1, 2))
+                .lasting(draws.any_of({script_.trip() * 2, script_.timeout() * 2}));
         if (script_.uses_tactic("slow disks", 3)) {
             const Duration delay = draws["by"].any_of({script_.trip() * 3, script_.timeout() * 2});
-            script_.add("disk {} slow by {} for {}", draws["own"].one_in(2) ? leader_name : peer,
-                        to_text(delay), to_text(delay * 2));
+            script_.inject(draws["own"].one_in(2) ? leader_id : peer, DiskSlow{delay})
+                .lasting(delay * 2);
         }
     }
 
@@ -181,7 +181,7 @@ void read_from_old_leader(Script& script) {
     script.read(previous, Script::Answer::ignored);
     script.wait(script.trip() / 2);
     if (script.draw().one_in(2))
-        script.add("release any from {} to {}", names_of(script.servers()), name_of(previous));
+        script.release(MessageKind::any, from_to(script.servers(), previous));
     script.wait(script.trip());
 }
 
@@ -205,8 +205,7 @@ void play_game(Script& script) {
     // With a bound of 25%, its drift is -20%, because 1 / 0.8 = 1.25.
     if (const Ratio bound = script.setup().raft.drift_bound;
         script.has_leases() && script.setup().clock.drift == Range<Ratio>())
-        script.add("clock {} drift {}", name_of(first),
-                   to_text(Ratio{-bound.ppm * Ratio::one / (Ratio::one + bound.ppm)}));
+        script.inject(first, ClockDrift{Ratio{-bound.ppm * Ratio::one / (Ratio::one + bound.ppm)}});
     script.elect(first);
     if (!draws["unsettled"].one_in(6)) TermOfGame(script).settle(script.servers());
     const bool may_change = script.may_use(Feature::membership);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/language/step_queries.hpp"
 #include "scenarios/run/setup/guest_raft.hpp"
 #include "scenarios/run/setup/options.hpp"
@@ -68,23 +69,15 @@ std::vector<std::size_t> positions_of_upgrades(const Draws& draws, const std::ve
 // Returns the steps for one server. If it crashes first, the new version has to recover what the
 // old one has left half written.
 std::vector<Step> upgrade_of(NodeId server, const Draws& draws) {
-    Selector who;
-    who.items.emplace_back().node = server;
-    who.items.back().pick = Pick::node;
-    std::vector<Step> steps;
-    if (draws["crash"][name_of(server)].one_in(4)) {
-        FaultStep crash;
-        crash.fault = OnMachines{who, Crash{}};
-        crash.is_precaution = true;
-        steps.emplace_back().action = crash;
-    }
-    steps.emplace_back().action = Administration{Administration::Kind::upgrade, who};
-    return steps;
+    StepWriter steps;
+    if (draws["crash"][name_of(server)].one_in(4)) steps.crash(server).just_in_case();
+    steps.request(Administration::Kind::upgrade, server);
+    return steps.take_steps();
 }
 
-// Returns the scenario with `upgrade` steps between its own, unless it has some already.
-Result<Scenario> with_upgrades(Scenario scenario, const Swarm& swarm, std::uint64_t seed) {
-    if (mixes_versions(scenario)) return scenario;
+// Puts `upgrade` steps between the scenario's own, unless it has some already.
+void add_upgrades(Scenario& scenario, const Swarm& swarm, std::uint64_t seed) {
+    if (mixes_versions(scenario)) return;
     const Draws draws(Key(seed).with("swarm").with("upgrades"));
     std::vector<Step>& steps = scenario.steps;
     const std::vector<NodeId> order = order_of_upgrades(draws["order"], scenario.setup, swarm);
@@ -95,8 +88,6 @@ Result<Scenario> with_upgrades(Scenario scenario, const Swarm& swarm, std::uint6
         const auto place = steps.begin() + static_cast<std::ptrdiff_t>(positions[i]);
         steps.insert(place, upgrade.begin(), upgrade.end());
     }
-    label(scenario);
-    return parse(print(scenario), scenario.source.file);
 }
 
 // The random steps either follow those of the base, or begin between two of them.
@@ -267,7 +258,7 @@ Scenario with_ending(Script script, const Draws& draws, const Swarm& swarm) {
     const bool is_checked =
         is_for_guest(swarm) || script.setup().liveness == LivenessScope::each_voter;
     if (is_checked && draws["last write"].one_in(5)) lose_last_write(script);
-    return game_of(script);
+    return game_of(std::move(script));
 }
 
 // Games would change what the steps of a base mean, so a swarm with such steps draws only chaos.
@@ -308,16 +299,14 @@ std::optional<Scenario> game_against_raft(const Draws& draws, const Swarm& swarm
 }
 
 Result<Scenario> chaos(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
-    const std::string name = fmt::format("swarm {}", seed);
-    Scenario head;
-    head.setup = random_setup(draws, swarm);
-    head.setup.seed = seed;
-    Result<Scenario> drawn =
-        parse(print(head) + "\n" + random_steps(draws, head.setup, swarm), name);
-    if (!drawn || swarm.base.steps.empty()) return drawn;
-    head.steps = interleaved(swarm.base.steps, std::move(drawn.value().steps), draws["position"]);
-    label(head);
-    return parse(print(head), name);
+    Scenario scenario;
+    scenario.setup = random_setup(draws, swarm);
+    scenario.setup.seed = seed;
+    scenario.steps = random_steps(draws, scenario.setup, swarm);
+    if (swarm.base.steps.empty()) return scenario;
+    scenario.steps = interleaved(swarm.base.steps, std::move(scenario.steps), draws["position"]);
+    // Only the parser can tell whether the user's steps suit the random cluster.
+    return parse(print(scenario), fmt::format("swarm {}", seed));
 }
 
 // A server's own timeout was chosen for this cluster and its other timeouts. It breaks every lease.
@@ -371,11 +360,11 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
 }
 
 // Ends most scenarios whose files can rot with a flipped bit and a restart.
-Result<Scenario> with_rot(Scenario scenario, const Swarm& swarm, std::uint64_t seed) {
+void add_rot(Scenario& scenario, const Swarm& swarm, std::uint64_t seed) {
     const Draws draws(Key(seed).with("swarm").with("rot"));
-    if (!has_rotting_files(swarm, scenario.setup) || draws.one_in(4)) return scenario;
-    return parse(print(scenario) + rot_and_restart(draws, swarm, scenario.setup),
-                 scenario.source.file);
+    if (!has_rotting_files(swarm, scenario.setup) || draws.one_in(4)) return;
+    for (Step& step : rot_and_restart(draws, swarm, scenario.setup))
+        scenario.steps.push_back(std::move(step));
 }
 
 }  // namespace
@@ -402,22 +391,26 @@ std::set<Feature> unused_features(const Draws& draws, const Swarm& swarm) {
 Scenario game_of_opponent(const Draws& draws, Setup setup, const std::set<Feature>& missing) {
     Script script(draws, setup, missing);
     play_game(script);
-    return game_of(script);
+    Scenario game = game_of(std::move(script));
+    lay_out(game);
+    return game;
 }
 
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm) {
     Swarm fitted = with_idle_recovery(around_own_election(swarm), seed);
-    Result<Scenario> scenario = draw(seed, fitted);
-    if (!scenario) {  // the base names a machine that the random cluster lacks
+    Result<Scenario> drawn = draw(seed, fitted);
+    if (!drawn) {  // the base names a machine that the random cluster lacks
         fitted.fixed.insert({Setting::nodes, Setting::learners, Setting::spares, Setting::clients});
-        scenario = draw(seed, fitted);
+        drawn = draw(seed, fitted);
     }
-    if (scenario && swarm.has_upgrades) scenario = with_upgrades(scenario.value(), fitted, seed);
-    if (scenario) scenario = with_rot(std::move(scenario.value()), fitted, seed);
-    CHECK(bool(scenario), "the swarm wrote a wrong scenario: {}",
-          to_text(scenario.errors().front()));
-    scenario.value().source.is_random = true;
-    return std::move(scenario.value());
+    CHECK(bool(drawn), "the swarm wrote a wrong scenario: {}", to_text(drawn.errors().front()));
+    Scenario scenario = std::move(drawn.value());
+    if (swarm.has_upgrades) add_upgrades(scenario, fitted, seed);
+    add_rot(scenario, fitted, seed);
+    lay_out(scenario);
+    scenario.source.file = fmt::format("swarm {}", seed);
+    scenario.source.is_random = true;
+    return scenario;
 }
 
 // Describes a guest to the swarm.

@@ -51,12 +51,13 @@ class GuestRaft;
 void fit_to_guest(Swarm& swarm, const GuestRaft& guest);
 
 // Returns the scenario for this seed, which also runs with it. A correct Raft passes, unless a step
-// of the base expects something that the random faults prevent.
+// of the base expects something that the random faults prevent. The scenario is built without any
+// text, so it has line numbers, but no columns or source lines.
 Scenario random_scenario(std::uint64_t seed, const Swarm& swarm = {});
 
-// Return the two parts of such a scenario. The steps are text, and the last one is a `wait`.
+// Return the two parts of such a scenario. The last step is a `wait`.
 Setup random_setup(const Draws& draws, const Swarm& swarm);
-std::string random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm);
+std::vector<Step> random_steps(const Draws& draws, const Setup& setup, const Swarm& swarm);
 
 // Returns true if the scenario of these draws uses the feature.
 bool uses(Feature feature, const Draws& draws, const Swarm& swarm);

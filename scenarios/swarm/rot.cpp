@@ -1,9 +1,9 @@
 // Draws the steps that damage a guest's own files.
 #include "scenarios/swarm/rot.hpp"
 
-#include <fmt/format.h>
-
 #include <vector>
+
+#include "scenarios/swarm/step_writer.hpp"
 
 namespace whitewater::scenarios {
 
@@ -17,10 +17,11 @@ DiskRots::Area some_area(const Draws& draws, const Swarm& swarm) {
     return areas[draws["area"].index_below(areas.size())];
 }
 
-// Returns steps that try the clause once. Unlike a step, a clause spares a server that the majority
+// Adds steps that try the clause once. Unlike a step, a clause spares a server that the majority
 // needs, and asks nothing of one that is down.
-std::string clause_once(const std::string& clause) {
-    return fmt::format("chaos for 15us\n    {} every 10us just in case\nwait 15us\n", clause);
+void try_once(const ChaosAction& action, StepWriter& steps) {
+    steps.chaos(microseconds(15), {optional_clause(action, microseconds(10))});
+    steps.add(Wait{microseconds(15)});
 }
 
 }  // namespace
@@ -33,24 +34,30 @@ bool has_rotting_files(const Swarm& swarm, const Setup& setup) {
            chosen->second != swarm.options.at(swarm.rot_option).front();
 }
 
-std::string some_checked_files(const Draws& draws, const Swarm& swarm) {
+FilePattern some_checked_files(const Draws& draws, const Swarm& swarm) {
     const std::vector<std::string>& patterns = swarm.checked_files.at(some_area(draws, swarm));
     const std::string& pattern = patterns[draws["pattern"].index_below(patterns.size())];
-    return pattern.size() > FilePattern::longest ? "" : FilePattern(pattern).in_quotes();
+    return pattern.size() > FilePattern::longest ? FilePattern() : FilePattern(pattern);
 }
 
-std::string rot_and_restart(const Draws& draws, const Swarm& swarm, const Setup& setup) {
-    const std::string victim = name_of(node(draws["victim"].between(1, setup.nodes)));
+std::vector<Step> rot_and_restart(const Draws& draws, const Swarm& swarm, const Setup& setup) {
+    const Who victim = node(draws["victim"].between(1, setup.nodes));
     const DiskRots::Area area = some_area(draws, swarm);
-    const std::string pause = fmt::format("wait {}\n", to_text(setup.raft.election.max));
-    std::string steps = fmt::format("restart {} just in case\n", victim);
+    const Wait pause{setup.raft.election.max};
+    StepWriter steps;
+    steps.restart(victim).just_in_case();
     const bool may_ask_for_snapshot = !swarm.missing.contains(Feature::snapshots) &&
                                       !swarm.fixed.contains(Setting::raft_snapshot_every);
-    if (area == DiskRots::Area::snapshot && may_ask_for_snapshot)
-        steps += pause + clause_once("snapshot " + victim) + pause;
-    steps += fmt::format("{} {} just in case\n", draws["end"].any_of({"crash", "kill"}), victim);
-    steps += clause_once(to_text(DiskRots{area}, victim));
-    return steps + fmt::format("restart {} just in case\n", victim) + pause;
+    if (area == DiskRots::Area::snapshot && may_ask_for_snapshot) {
+        steps.add(pause);
+        try_once(ChaosRequest{ChaosRequest::Kind::snapshot, victim}, steps);
+        steps.add(pause);
+    }
+    steps.crash(victim, draws["end"].any_of<Crash>({{}, {CrashStyle::killed}})).just_in_case();
+    try_once(ChaosOnMachines{victim, DiskRots{area}}, steps);
+    steps.restart(victim).just_in_case();
+    steps.add(pause);
+    return steps.take_steps();
 }
 
 }  // namespace whitewater::scenarios

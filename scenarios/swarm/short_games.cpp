@@ -27,28 +27,29 @@ class ShortGame {
         const NodeSet prompt =
             script_.random_superset(NodeSet::of(reader), followers(), voters().size() / 2);
         script_.freeze_clock(leader_);
-        script_.add("hold append_entries_reply {}", to_leader(others_));
+        script_.hold(MessageKind::append_entries_reply, to_leader(others_));
         script_.read(script_.may_use(Feature::follower_reads) ? reader : leader_, ignored);
         script_.wait(script_.trip() / 2);
-        script_.add("hold any {}", to_leader(others_));
+        script_.hold(MessageKind::any, to_leader(others_));
         script_.wait(script_.round());
         // In one run of four, no reply confirms the first read before the leader is deposed.
         if (!draws_["unconfirmed"].one_in(4))
-            script_.add("release append_entries_reply {}", to_leader(prompt));
+            script_.release(MessageKind::append_entries_reply, to_leader(prompt));
         script_.wait(script_.trip());
-        script_.add("partition {} | rest", names_of(others_));
+        script_.partition(others_, Pick::rest);
         replace_leader();
         script_.read(leader_, ignored);
         script_.wait(script_.trip());
         // The old leader must get the held messages, but must not learn of the new term.
-        for (const char* kind : {"append_entries", "request_vote"})
-            script_.add("drop {} {}", kind, to_leader(others_));
-        script_.add("cut {} -> {}", name_of(leader_), names_of(others_));
+        for (const MessageKind kind : {MessageKind::append_entries, MessageKind::request_vote})
+            script_.drop(kind, to_leader(others_));
+        script_.cut(from_to(leader_, others_));
         // A partition replaces the one before it, so this brief one ends that. `heal` would free
         // all held messages at once.
-        script_.add("partition {} | rest for 1us\nwait 2us", names_of(others_));
+        script_.partition(others_, Pick::rest).lasting(microseconds(1));
+        script_.wait(microseconds(2));
         for (const NodeSet senders : {prompt, others_}) {
-            script_.add("release any {}", to_leader(senders));
+            script_.release(MessageKind::any, to_leader(senders));
             script_.wait(script_.trip() / 2);
         }
     }
@@ -56,11 +57,12 @@ class ShortGame {
     // The leader takes requests while it is deposed, and then leads again without a restart.
     void return_with_open_requests() {
         script_.freeze_clock(leader_);
-        script_.add("isolate {}", name_of(leader_));
+        script_.isolate(leader_);
         if (draws_["before"].one_in(2)) ask_leader();
         replace_leader();
         ask_leader();
-        script_.add("clock {} mends\nheal", name_of(leader_));
+        script_.inject(leader_, ClockMends{});
+        script_.heal();
         script_.wait(script_.round());
         script_.elect(leader_);
         ask_everybody();
@@ -90,14 +92,14 @@ class ShortGame {
             // Without replies, the followers get the change, but this leader can't commit it.
             const bool is_unconfirmed = draws["unconfirmed"].one_in(3);
             if (is_unconfirmed)
-                script_.add("drop append_entries_reply from all to leader for {}",
-                            to_text(script_.timeout() * 2));
+                script_.drop(MessageKind::append_entries_reply, from_to(Pick::all, Pick::leader))
+                    .lasting(script_.timeout() * 2);
             interrupt_change(script_);
             script_.wait_up_to(script_.round());
             compact();
             if (draws["restart"].one_in(3)) script_.reboot(script_.servers());
             script_.wait(is_unconfirmed ? script_.timeout() * 3 : script_.round() * 3);
-            script_.add("await leader within {}", to_text(script_.timeout() * 3));
+            script_.await_leader(script_.timeout() * 3);
             ask_everybody();
         }
     }
@@ -105,12 +107,9 @@ class ShortGame {
     // Appends or their replies are lost until the leader's window is full, and no write follows.
     void fill_a_window() {
         const NodeId behind = script_.one_of(others_);
-        if (draws_["replies"].one_in(2))
-            script_.add("{} any {}", draws_.any_of({"drop", "hold"}),
-                        to_leader(NodeSet::of(behind)));
-        else
-            script_.add("{} any from {} to {}", draws_.any_of({"drop", "hold"}), name_of(leader_),
-                        name_of(behind));
+        script_.disturb(
+            draws_.any_of({MessageRule::Effect::drop, MessageRule::Effect::hold}), MessageKind::any,
+            draws_["replies"].one_in(2) ? from_to(behind, leader_) : from_to(leader_, behind));
         for (std::uint32_t writes = draws_.between(1, 12); writes > 0; --writes)
             script_.write(leader_, awaited);
         compact();
@@ -120,11 +119,13 @@ class ShortGame {
     // The leader hands over to a server whose replies or requests for votes get lost or come late.
     void fail_a_transfer() {
         const NodeId heir = script_.one_of(followers());
-        const char* kind = draws_.any_of({"any", "append_entries_reply", "request_vote"});
-        script_.add("{} {} from {} to all", draws_["how"].any_of({"drop", "hold"}), kind,
-                    name_of(heir));
+        const MessageKind kind = draws_.any_of(
+            {MessageKind::any, MessageKind::append_entries_reply, MessageKind::request_vote});
+        script_.disturb(
+            draws_["how"].any_of({MessageRule::Effect::drop, MessageRule::Effect::hold}), kind,
+            from_to(heir, Pick::all));
         if (draws_["lags"].one_in(2)) script_.write(leader_, awaited);
-        script_.add("transfer leadership to {} for 1ms", name_of(heir));
+        script_.transfer_to(heir);
         script_.wait_up_to(script_.round());
         ask_leader();
         script_.wait_up_to(script_.timeout() * 2);
@@ -133,7 +134,7 @@ class ShortGame {
     // A server keeps asking for votes but hears no answer, while the others need a new leader.
     void campaign_without_replies() {
         const NodeSet deaf = NodeSet::of(script_.one_of(followers()));
-        script_.add("cut {} -> {}", names_of(script_.servers() - deaf), names_of(deaf));
+        script_.cut(from_to(script_.servers() - deaf, deaf));
         crash_server(leader_);
         ask_everybody();
     }
@@ -143,7 +144,7 @@ class ShortGame {
         ask_everybody();
         compact();
         script_.reboot(script_.servers());
-        script_.add("await leader within {}", to_text(script_.timeout() * 3));
+        script_.await_leader(script_.timeout() * 3);
         ask_everybody();
     }
 
@@ -152,24 +153,21 @@ class ShortGame {
 
     NodeSet voters() const { return script_.position[leader_].voters; }
     NodeSet followers() const { return script_.position.followers_of(leader_); }
-    std::string to_leader(NodeSet from) const {
-        return fmt::format("from {} to {}", names_of(from), name_of(leader_));
-    }
+    FromTo to_leader(NodeSet from) const { return from_to(from, leader_); }
 
     void replace_leader() {
-        script_.add("await leader among {} within {}", names_of(others_),
-                    to_text(script_.timeout() * 4));
+        script_.await_leader_among(others_, script_.timeout() * 4);
         script_.write(nobody, awaited);
     }
 
     void crash_server(NodeId id) {
-        script_.add("crash {} just in case", name_of(id));
+        script_.crash(id).just_in_case();
         script_.wait(script_.timeout() * 4);
     }
 
     void compact() {
         if (script_.may_use(Feature::snapshots) && !script_.draw().one_in(3))
-            for (const NodeId id : script_.reached()) script_.add("snapshot {}", name_of(id));
+            for (const NodeId id : script_.reached()) script_.snapshot(id);
     }
 
     void ask_leader() {
@@ -179,7 +177,7 @@ class ShortGame {
         if (script_.may_use(Feature::membership) && draws["change"].one_in(3))
             interrupt_change(script_);
         if (script_.may_use(Feature::transfers) && draws["transfer"].one_in(3))
-            script_.add("transfer leadership to {} for 1ms", name_of(script_.one_of(followers())));
+            script_.transfer_to(script_.one_of(followers()));
         script_.wait(script_.trip());
     }
 
@@ -232,12 +230,12 @@ void purge_log_for_newcomer(Script& script) {
     script.elect(script.one_of(NodeSet::first(script.setup().nodes)));
     write_to(others, draws["writes"].between(1, 3), script);
     const bool is_learner = script.may_use(Feature::learners) && !draws["voter"].one_in(3);
-    script.add("add {}{} for {}", name_of(newcomer), is_learner ? " as learner" : "",
-               to_text(two_digits(script.round())));
+    script.request(is_learner ? Administration::Kind::add_learner : Administration::Kind::add,
+                   newcomer, two_digits(script.round()));
     script.wait(script.round() * 2);
     if (draws["later write"].one_in(4)) write_to(others, 1, script);
     const NodeSet purging = draws["all"].one_in(2) ? others : NodeSet::of(script.position.leader);
-    for (const NodeId id : purging) script.add("snapshot {}", name_of(id));
+    for (const NodeId id : purging) script.snapshot(id);
     script.wait(script.round() * 2);
     if (draws["new leader"].one_in(4)) script.reboot(NodeSet::of(script.position.leader));
 }
@@ -247,18 +245,18 @@ void purge_log_for_newcomer(Script& script) {
 // because that would be a later write, and repair the loss.
 void lose_last_write(Script& script) {
     if (script.setup().clients == 0 || script.servers().size() == 1) return;
-    const std::string all_servers = names_of(script.servers());
+    const NodeSet all_servers = script.servers();
     script.repair();
-    if (!script.has_leases()) script.add("clock {} mends", all_servers);
-    for (std::uint32_t client = 1; client <= script.setup().clients; ++client)
-        script.add("await c{} idle within {}", client, to_text(script.setup().timeout));
-    script.add("await converged within {}", to_text(script.timeout() * 4));
-    script.add("drop {0} from {1} to {1} for {2}",
-               script.draw().any_of({"append_entries", "append_entries_reply"}), all_servers,
-               to_text(two_digits(script.trip() * 3 / 2)));
-    script.add("c1 put x last via leader");
+    if (!script.has_leases()) script.inject(all_servers, ClockMends{});
+    for (std::uint32_t number = 1; number <= script.setup().clients; ++number)
+        script.await(ClientIdle{client(number)}, script.setup().timeout);
+    script.await(Converged{}, script.timeout() * 4);
+    const auto lost =
+        script.draw().any_of({MessageKind::append_entries, MessageKind::append_entries_reply});
+    script.drop(lost, from_to(all_servers, all_servers)).lasting(two_digits(script.trip() * 3 / 2));
+    script.put(client(1), "last", Pick::leader);
     script.wait(script.trip());
-    script.add("drop request from c1 to {}", all_servers);
+    script.drop(MessageKind::request, from_to(client(1), all_servers));
 }
 
 }  // namespace whitewater::scenarios

@@ -26,24 +26,29 @@ class SingleFault {
         const Task task = draw_task();
         const bool is_late = draws_["late"].one_in(3);
         const Draws draws = draws_["message"];
-        const std::string all_servers = names_of(script_.servers());
+        const NodeSet all_servers = script_.servers();
+        const auto fault = is_late ? MessageRule::Effect::hold : MessageRule::Effect::drop;
         if (draws["any"].one_in(3))
-            script_.add("{} any #{} from {} to {}", is_late ? "hold" : "drop", draws.between(1, 4),
-                        name_of(draws.any_of({leader_, peer_})), all_servers);
+            script_
+                .disturb(fault, MessageKind::any,
+                         from_to(draws.any_of({leader_, peer_}), all_servers))
+                .nth(draws.between(1, 4));
         else
-            script_.add("{0} {1} #{2} from {3} to {3}", is_late ? "hold" : "drop",
-                        kinds_[draws.index_below(kinds_.size())], draws["which"].any_of({1, 1, 2}),
-                        all_servers);
-        if (!draws_["at once"].one_in(3))  // so the task begins while the peer catches up
-            script_.add(
-                "let before = now\nawait messages any from {} to {} >= {} since before "
-                "within {}",
-                name_of(peer_), all_servers, draws_["moment"].between(1, 3), to_text(round() * 2));
+            script_
+                .disturb(fault, kinds_[draws.index_below(kinds_.size())],
+                         from_to(all_servers, all_servers))
+                .nth(draws["which"].any_of({1U, 1U, 2U}));
+        if (!draws_["at once"].one_in(3)) {  // so the task begins while the peer catches up
+            script_.let_now("before");
+            script_.await_messages({MessageKind::any, from_to(peer_, all_servers),
+                                    draws_["moment"].between(1, 3), "before"},
+                                   round() * 2);
+        }
         (this->*task)();
         script_.wait(script_.timeout() + round());
         if (!is_late) return;
         script_.write(nobody, awaited);
-        script_.add("release");
+        script_.release();
         ask(leader_);
     }
 
@@ -51,21 +56,21 @@ class SingleFault {
     // between two saves, or its state machine fails.
     void interrupt_catching_up() {
         const bool machine_fails = draws_["machine fails"].one_in(2);
-        if (machine_fails) script_.fail_state_machine(names_of(script_.servers()));
+        if (machine_fails) script_.fail_state_machine(script_.servers());
         leave_peer_behind();
         if (!machine_fails) {
-            script_.add("crash {} just in case", name_of(peer_));
+            script_.crash(peer_).just_in_case();
             script_.restart_halfway(peer_);
-            script_.add("restart {} just in case", name_of(peer_));
+            script_.restart(peer_).just_in_case();
         }
         (this->*draw_task())();
     }
 
     // Lets a follower's snapshot fail among writes. It then leads, and must serve all of them.
     void elect_after_failed_snapshot() {
-        script_.add("apply {} fails snapshot once just in case", name_of(peer_));
+        script_.inject(peer_, ApplyFails{StateMachineCall::snapshot}).just_in_case();
         for (std::uint32_t rounds = draws_["rounds"].between(1, 3); rounds > 0; --rounds) {
-            script_.add("snapshot {}", name_of(peer_));
+            script_.snapshot(peer_);
             write_to(script_.servers(), script_.draw().between(1, 4), script_);
         }
         if (script_.may_use(Feature::membership) && draws_["change"].one_in(3)) change_members();
@@ -77,19 +82,19 @@ class SingleFault {
     void cut_off_during_a_change() {
         // one_of({}) chooses among all servers.
         const NodeId victim = draws_["leader"].one_in(3) ? leader_ : script_.one_of({});
-        script_.add("let before = now");
+        script_.let_now("before");
         change_members();
         if (draws_["overlapping"].one_in(4)) change_members();
-        const std::string limit = to_text(round() * 4);
+        const Duration limit = round() * 4;
         if (draws_["committed"].one_in(2))
-            script_.add("await members = {} within {}", names_of(voters()), limit);
+            script_.await(MembersAre{Who(voters())}, limit);
         else
-            script_.add(
-                "await messages append_entries_reply from {} to all >= {} since before "
-                "within {}",
-                name_of(victim == leader_ ? peer_ : victim), draws_.between(1, 4), limit);
+            script_.await_messages({MessageKind::append_entries_reply,
+                                    from_to(victim == leader_ ? peer_ : victim, Pick::all),
+                                    draws_.between(1, 4), "before"},
+                                   limit);
         if (draws_["later"].one_in(2)) script_.wait_up_to(script_.trip());
-        script_.add("isolate {}", name_of(victim));
+        script_.isolate(victim);
         if (draws_["restart"].one_in(3)) script_.reboot(NodeSet::of(victim));
         if (draws_["another"].one_in(2)) change_members();
         script_.wait(script_.timeout() * 2);
@@ -102,8 +107,8 @@ class SingleFault {
     void strand_the_leader() {
         const NodeSet others = script_.random_superset({}, followers(), voters().size() / 2 + 1);
         if (!draws_["running clock"].one_in(3)) script_.freeze_clock(leader_);
-        script_.add("partition {0} | rest\nawait leader among {0} within {1}", names_of(others),
-                    to_text(script_.timeout() * 4));
+        script_.partition(others, Pick::rest);
+        script_.await_leader_among(others, script_.timeout() * 4);
         script_.write(nobody, awaited);
         ask(leader_);
     }
@@ -112,15 +117,20 @@ class SingleFault {
     // server needs two rounds to get entries and to hear that they are committed.
     void overtake_a_slow_server() {
         const Duration delay = two_digits(round() * draws_["by"].between(4, 7));
-        script_.add("{} {} slow by {}", draws_["disk"].one_in(4) ? "disk" : "apply", name_of(peer_),
-                    to_text(delay));
-        script_.add("load c1..c3 put 100% on 2 keys every {} for {}",
-                    to_text(two_digits(round() / 3)), to_text(delay + round() * 3));
+        script_.inject(peer_,
+                       draws_["disk"].one_in(4) ? MachineFault(DiskSlow{delay}) : ApplySlow{delay});
+        Load load = burst_of_writes(3);
+        load.keys = 2;
+        load.every = two_digits(round() / 3);
+        load.lasting = delay + round() * 3;
+        load.is_precaution = false;
+        script_.add(load);
         script_.wait(round() * 2);
         script_.wait_up_to(round());
-        script_.add("isolate {}", name_of(peer_));
+        script_.isolate(peer_);
         script_.wait(round());
-        script_.add("snapshot {}\nheal", name_of(leader_));
+        script_.snapshot(leader_);
+        script_.heal();
         script_.wait(delay);
         if (draws_["restart"].one_in(3)) restart_peer();
     }
@@ -153,9 +163,9 @@ class SingleFault {
             script_.write(leader_, awaited);
         if (changes && !has_led) change_members();
         if (script_.may_use(Feature::snapshots) && draws["snapshot"].one_in(2)) {
-            script_.add("snapshot {}", name_of(leader_));
+            script_.snapshot(leader_);
             // The peer may now need the snapshot, so lose_one_message() should aim at that.
-            kinds_ = {"install_snapshot", "install_snapshot_reply"};
+            kinds_ = {MessageKind::install_snapshot, MessageKind::install_snapshot_reply};
         }
         script_.connect_only(script_.servers());
     }
@@ -168,9 +178,11 @@ class SingleFault {
         if (script_.may_use(Feature::transfers)) tasks.push_back(&SingleFault::hand_over);
         const Task task = tasks[draws_["task"].index_below(tasks.size())];
         if (task == &SingleFault::hand_over)
-            kinds_ = {"timeout_now", "timeout_now", "request_vote", "append_entries_reply"};
+            kinds_ = {MessageKind::timeout_now, MessageKind::timeout_now, MessageKind::request_vote,
+                      MessageKind::append_entries_reply};
         else if (task == &SingleFault::restart_leader || task == &SingleFault::elect_peer)
-            kinds_.insert(kinds_.end(), {"request_vote", "request_vote_reply"});
+            kinds_.insert(kinds_.end(),
+                          {MessageKind::request_vote, MessageKind::request_vote_reply});
         return task;
     }
 
@@ -178,7 +190,7 @@ class SingleFault {
     void restart_peer() { script_.reboot(NodeSet::of(peer_)); }
     void restart_leader() { script_.reboot(NodeSet::of(leader_)); }
     void change_members() { interrupt_change(script_); }
-    void hand_over() { script_.add("transfer leadership to {} for 1ms", name_of(peer_)); }
+    void hand_over() { script_.transfer_to(peer_); }
     void elect_peer() {
         script_.wait(round());
         script_.elect(peer_);
@@ -196,7 +208,7 @@ class SingleFault {
     Draws draws_;
     NodeId leader_;
     NodeId peer_;  // one of its followers
-    std::vector<const char*> kinds_{"append_entries", "append_entries_reply"};
+    std::vector<MessageKind> kinds_{MessageKind::append_entries, MessageKind::append_entries_reply};
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <type_traits>
 
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/language/print/print.hpp"
 #include "scenarios/language/quantity.hpp"
 #include "scenarios/language/step_queries.hpp"
@@ -65,32 +66,23 @@ class Printer {
         NodeSet logs_left;
         for (const auto& log : scenario_.setup.logs) logs_left.insert(log.first);
         OptionValues options_left = scenario_.setup.options;
-        for (const SetupLine& line : scenario_.source.setup) {
+        const auto print_line = [&](const SetupLine& line) {
             if (line.settings.contains(Setting::option)) {
                 if (const auto set = options_left.extract(line.option))
                     option(set.key(), set.mapped(), line.layout);
-                continue;
-            }
-            if (line.settings.contains(Setting::log)) {
+            } else if (line.settings.contains(Setting::log)) {
                 logs_left = logs_left - logs(line.logs_of & logs_left, line.layout);
-                continue;
+            } else {
+                written.insert(line.settings.begin(), line.settings.end());
+                setup_line(line.settings, line.layout);
             }
-            written.insert(line.settings.begin(), line.settings.end());
-            setup_line(line.settings, line.layout);
+        };
+        for (const SetupLine& line : scenario_.source.setup) print_line(line);
+        // A program may have changed settings that no line of the source sets.
+        for (SetupLine& line : lines_for(scenario_.setup)) {
+            std::erase_if(line.settings, [&](Setting one) { return written.contains(one); });
+            print_line(line);
         }
-        // A program may have changed settings that no line of the source sets. Write one line for
-        // each statement among them.
-        std::vector<std::set<Setting>> added;
-        for (const Setting setting : changed_settings(scenario_.setup)) {
-            if (written.contains(setting)) continue;
-            if (added.empty() || statement_of(*added.back().begin()) != statement_of(setting)) {
-                added.emplace_back();
-            }
-            added.back().insert(setting);
-        }
-        for (const std::set<Setting>& settings : added) setup_line(settings, Layout{});
-        while (!logs_left.is_empty()) logs_left = logs_left - logs(logs_left, Layout{});
-        for (const auto& [name, value] : options_left) option(name, value, Layout{});
     }
 
     void option(const std::string& name, const std::string& value, const Layout& layout) {

@@ -139,7 +139,7 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
                            cluster_.world().now() + recovery_bound(scenario_.setup)};
     if (!problem.has_value()) return;
     fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
-    failure_->where = problem->at;
+    if (problem->at.line != 0) failure_->where = problem->at;
 }
 
 void StepRunner::execute(const Administration& request, const Step& step) {
@@ -150,16 +150,16 @@ void StepRunner::execute(const Administration& request, const Step& step) {
     const NodeSet who = std::get<0>(chosen).front();
     if (request.restarts_servers()) return begin_restart(request, who, step);
     if (request.kind == Administration::Kind::force_cluster) return force_cluster(who, step);
-    const std::string now = to_text(cluster_.world().now());
+    const Time now = cluster_.world().now();
     if (request.kind == Administration::Kind::transfer && who.size() > 1)
         return fail(step,
                     {request.who.at, fmt::format("only one node can lead, but '{}' names {} at {}",
-                                                 step.text, list_of(who), now)});
+                                                 step.text, list_of(who), to_text(now))});
     const NodeSet learners = request.learners ? std::get<0>(chosen).back() : NodeSet();
     if (!(who & learners).is_empty())
-        return fail(step,
-                    {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
-                                                 step.text, list_of(who & learners), now)});
+        return fail(
+            step, {request.who.at, fmt::format("'{}' names {} both as voter and as learner at {}",
+                                               step.text, list_of(who & learners), to_text(now))});
     if (request.kind < Administration::Kind::snapshot)
         return administrator_.submit({request.kind, who, request.lasting, &step, learners});
     if (request.operation.empty() && !scenario_.setup.is_lenient && is_behind_first_entry(who)) {
@@ -188,7 +188,6 @@ bool StepRunner::has_caught_up(const Lagging& lagging) {
 void StepRunner::operate(NodeSet nodes, const Step& step) {
     const auto& request = std::get<Administration>(step.action);
     const std::string& name = request.operation;
-    const std::string now = to_text(cluster_.world().now());
     for (const NodeId id : nodes)
         if (const char* obstacle =
                 name.empty() ? administrator_.take_snapshot(id)
@@ -196,7 +195,7 @@ void StepRunner::operate(NodeSet nodes, const Step& step) {
             return fail(
                 step, {request.who.at, fmt::format("{} can't {} at {}: it {}", name_of(id),
                                                    name.empty() ? "take a snapshot" : "do " + name,
-                                                   now, obstacle)});
+                                                   to_text(cluster_.world().now()), obstacle)});
 }
 
 std::optional<NodeId> StepRunner::one_node(const std::optional<Selector>& via, const Step& step) {

@@ -27,6 +27,57 @@ TEST(Swarm, FindsNoBugInACorrectRaft) {
     EXPECT_FALSE(failing) << print(*failing) << run_here(*failing, {}).findings.front().sentence;
 }
 
+// Returns swarms that together play every kind of game.
+std::vector<Swarm> all_kinds_of_swarms() {
+    Swarm library;
+    library.missing = {Feature::own_raft};
+    library.operations = {"compact"};
+    library.applies_late = library.can_force_cluster = library.can_shut_down = true;
+    Swarm with_files = library;
+    with_files.has_files = with_files.has_threads = with_files.has_upgrades = true;
+    with_files.checked_files = {{DiskRots::Area::log, {"*.log"}},
+                                {DiskRots::Area::snapshot, {"*.snap"}}};
+    with_files.options = {{"pipeline", {"on", "off"}}};
+    Swarm with_state = with_files;
+    with_state.missing.insert(Feature::sessions);
+    with_state.has_upgrades = false;
+    Swarm with_steps;
+    with_steps.base = parse("wait 1s\n\n# The last server.\ncrash n5\n", "base").value();
+    return {Swarm(), library, with_files, with_state, with_steps};
+}
+
+std::vector<int> lines_of(const Scenario& scenario) {
+    std::vector<int> lines;
+    for (const SetupLine& line : scenario.source.setup) lines.push_back(line.at.line);
+    for (const Step& step : scenario.steps) {
+        lines.push_back(step.at.line);
+        if (const auto* chaos = std::get_if<Chaos>(&step.action))
+            for (const ChaosClause& clause : chaos->clauses) lines.push_back(clause.at.line);
+    }
+    return lines;
+}
+
+TEST(Swarm, DrawsScenariosThatTheirTextRepeats) {
+    for (const Swarm& swarm : all_kinds_of_swarms())
+        for (std::uint64_t seed = 1; seed <= testing::scaled(1'000); ++seed) {
+            const Scenario drawn = random_scenario(seed, swarm);
+            const Result<Scenario> parsed = parse(print(drawn), "text");
+            ASSERT_TRUE(bool(parsed)) << to_text(parsed.errors().front()) << print(drawn);
+            ASSERT_TRUE(parsed.value() == drawn) << print(drawn);
+            ASSERT_EQ(lines_of(parsed.value()), lines_of(drawn)) << print(drawn);
+        }
+}
+
+TEST(Swarm, GivesTheSameRunAsItsText) {
+    for (std::uint64_t seed = 1; seed <= testing::scaled(200); ++seed) {
+        const Scenario drawn = random_scenario(seed);
+        const RunResult result = run_here(drawn, {});
+        const RunResult of_text = run_here(parse(print(drawn), "text").value(), {});
+        EXPECT_EQ(result.fingerprint, of_text.fingerprint) << seed;
+        EXPECT_TRUE(result.exemptions == of_text.exemptions) << seed;  // these name lines
+    }
+}
+
 TEST(Swarm, DrawsOnlyWhatTheRaftCanDo) {
     Swarm swarm;
     swarm.missing = {Feature::learners, Feature::single_voter};
@@ -101,8 +152,8 @@ TEST(Swarm, KeepsTheClusterAndTheTimesAroundAServerWithItsOwnTimeout) {
 TEST(Swarm, VariesManyScenariosOfTheLibraryButNoneForAPlantedBug) {
     std::set<std::string> first_lines;
     for (std::uint64_t seed = 1; seed <= 500; ++seed)
-        if (const std::string line = random_scenario(seed).source.lines.at(0); line[0] == '#')
-            first_lines.insert(line);
+        if (const std::string text = print(random_scenario(seed)); text[0] == '#')
+            first_lines.insert(text.substr(0, text.find('\n')));
     EXPECT_GT(first_lines.size(), 20U);
     for (const std::string& line : first_lines) EXPECT_EQ(line.find("@bug"), std::string::npos);
 }

@@ -90,9 +90,8 @@ TEST(LostLastWrite, IsInTheLogOfTheLeaderButNotCommitted) {
     for (head.setup.seed = 1; head.setup.seed <= 20; ++head.setup.seed) {
         Script script(Draws(Key(head.setup.seed)), head.setup, {});
         lose_last_write(script);
-        script.add("expect log of leader holds last\nnever committed last for 5ms");
-        head.setup.is_lenient = true;
-        const Scenario scenario = parse(print(head) + "\n" + script.text(), "test").value();
+        const std::string checks = "expect log of leader holds last\nnever committed last for 5ms";
+        const Scenario scenario = parse(print(game_of(script)) + checks, "test").value();
         EXPECT_EQ(run_here(scenario, {}).verdict, Verdict::passed) << print(scenario);
     }
 }

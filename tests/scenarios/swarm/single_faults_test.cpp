@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/swarm/opponent.hpp"
 #include "scenarios/swarm/shares.hpp"
@@ -18,7 +19,10 @@ std::vector<Scenario> games(const std::string& setup) {
     for (head.setup.seed = 1; head.setup.seed <= 300; ++head.setup.seed) {
         Script script(Draws(Key(head.setup.seed)), head.setup, {});
         play_single_fault(script);
-        all.push_back(parse(print(head) + script.text(), "game").value());
+        const std::vector<Step> steps = script.take_steps();
+        Scenario& game = all.emplace_back(head);
+        game.steps.insert(game.steps.end(), steps.begin(), steps.end());
+        lay_out(game);
     }
     return all;
 }

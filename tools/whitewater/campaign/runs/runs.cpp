@@ -255,6 +255,15 @@ bool Runs::notes_features(std::uint64_t seed) const {
 }
 
 Scenario Runs::scenario(const RunId& run) const {
+    Scenario scenario = scenario_to_run(run);
+    if (!scenario.source.is_random) return scenario;
+    scenario = scenarios::parse(print(scenario), scenario.source.file).value();
+    scenario.source.is_random = true;
+    return scenario;
+}
+
+// A random scenario has no text here, because printing and parsing take a sixth of its run.
+Scenario Runs::scenario_to_run(const RunId& run) const {
     Scenario scenario;
     if (plan_.is_planned_failure(run))
         scenario = scenarios::parse(planned_failure, "").value();
@@ -280,11 +289,14 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
             return simulate_with_features(scenario, task, assignment);
         return simulate(scenario, task, assignment);
     }
-    Scenario fitted = scenario;
-    if (options_.guest) options_.guest->raft().fit(fitted);
-    if (swarms_.front().has_files) fitted.setup = scenarios::with_slow_saves(fitted.setup);
-    scenarios::RunMeter meter(fitted.setup, swarms_.front().missing,
-                              judge_for(task.options).traits);
+    scenarios::Setup setup = scenario.setup;
+    if (options_.guest) {
+        Scenario fitted = scenario;
+        options_.guest->raft().fit(fitted);
+        setup = std::move(fitted.setup);
+    }
+    if (swarms_.front().has_files) setup = scenarios::with_slow_saves(setup);
+    scenarios::RunMeter meter(setup, swarms_.front().missing, judge_for(task.options).traits);
     FeatureUseSink features(&meter);
     task.options.recording = &features;
     task.options.consensus = meter.watching(task.options.consensus);
@@ -297,7 +309,7 @@ ScenarioAnswer Runs::attempt(const Scenario& scenario, const scenarios::RunOptio
 programs::WorkerTask Runs::task() const {
     return [this](const programs::Assignment& assignment) {
         const RunId run = plan_.at(assignment.seed);
-        const Scenario drawn = scenario(run);
+        const Scenario drawn = scenario_to_run(run);
         ScenarioAnswer latest_failed;
         const auto attempt_with = [&](const scenarios::RunOptions& options) {
             if (would_show_no_more(latest_failed.result, options.known)) {

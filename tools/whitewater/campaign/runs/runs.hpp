@@ -61,7 +61,7 @@ class Runs {
     const Plan& plan() const { return plan_; }
     const SimulationOptions& options() const { return options_; }
     const scenarios::Swarm& swarm() const { return swarms_.front(); }  // of the first scenario
-    // Returns the scenario with the run's seed.
+    // Returns the scenario with the run's seed, and with a text that reports can quote.
     scenarios::Scenario scenario(const RunId& run) const;
 
     // Returns the task for the workers. In place of a seed, it takes the run's number in the
@@ -77,6 +77,7 @@ class Runs {
                            const scenarios::RunOptions& options,
                            const programs::Assignment& assignment) const;
     Runs(const Plan& plan, const SimulationOptions& options) : plan_(plan), options_(options) {}
+    scenarios::Scenario scenario_to_run(const RunId& run) const;
     bool is_drawn(const RunId& run) const;
     bool notes_features(std::uint64_t seed) const;
 
