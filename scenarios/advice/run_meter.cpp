@@ -57,7 +57,8 @@ class RunMeter::Duties {
         advance_to(last_.time);
         if (!is_node(last_.node)) return model.follow_others(last_, details);
         const duties::TrackedEvent event = model.read(what, last_, details);
-        for (const auto watch : duties::watchers) watch(model, event);
+        if (!event.is(duties::Trigger::other))
+            for (const auto watch : duties::watchers) watch(model, event);
         model.follow(event);
     }
 

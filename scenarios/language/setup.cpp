@@ -1,8 +1,6 @@
 // Joins the parts of the table of settings, and compares and copies their values.
 #include "scenarios/language/setup.hpp"
 
-#include <algorithm>
-
 namespace whitewater::scenarios {
 
 SettingRows setting_rows(Setup& setup) {
@@ -22,12 +20,10 @@ const SettingRows& setting_rows() {
 }
 
 bool is_changed(const SettingRow& row) {
-    const SettingRow& usual = *std::find_if(
-        setting_rows().begin(), setting_rows().end(), [&row](const SettingRow& other) {
-            return other.setting == row.setting && other.words == row.words;
-        });
+    const SettingRow* usual = setting_rows().data();
+    while (usual->setting != row.setting || usual->words != row.words) ++usual;
     return std::visit(
-        [&usual](auto* value) { return *value != *std::get<decltype(value)>(usual.field); },
+        [usual](auto* value) { return *value != *std::get<decltype(value)>(usual->field); },
         row.field);
 }
 

@@ -33,9 +33,14 @@ std::string print_item(const SelectorItem& item) {
     return (item.count == 1 ? "one" : std::to_string(item.count)) + " of " + argument();
 }
 
+void add_word(const std::string& word, std::string& text) {
+    if (!text.empty() && !word.empty()) text += ' ';
+    text += word;
+}
+
 std::string print_items(const std::vector<SelectorItem>& items) {
     std::string text;
-    for (const SelectorItem& item : items) text += (text.empty() ? "" : " ") + print_item(item);
+    for (const SelectorItem& item : items) add_word(print_item(item), text);
     return text;
 }
 
@@ -139,8 +144,7 @@ std::string print_condition(const Condition& condition) {
     Condition::Test test = condition.test;
     std::string text;
     for (const Syntax::Part& part : syntax_of(test).parts)
-        if (const std::string words = std::visit(PartPrinter{}, part); !words.empty())
-            text += (text.empty() ? "" : " ") + words;
+        add_word(std::visit(PartPrinter{}, part), text);
     return text;
 }
 

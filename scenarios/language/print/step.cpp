@@ -92,9 +92,11 @@ struct StepPrinter {
 }  // namespace
 
 std::string joined(const Phrase& phrase) {
-    std::string text = phrase.statement;
-    if (!phrase.body.empty()) text += " " + phrase.body;
-    if (!phrase.tail.empty()) text += " " + phrase.tail;
+    std::string text;
+    text.reserve(phrase.statement.size() + phrase.body.size() + phrase.tail.size() + 2);
+    text += phrase.statement;
+    if (!phrase.body.empty()) (text += ' ') += phrase.body;
+    if (!phrase.tail.empty()) (text += ' ') += phrase.tail;
     return text;
 }
 

@@ -311,9 +311,7 @@ std::uint64_t Conditions::fired(FaultKind kind) const {
     if (kind == FaultKind::duplication) return network.duplicated;
     if (kind == FaultKind::reorder) return network.reordered;
     std::uint64_t total = faults.fired(kind);
-    for (const auto& chaos : chaos_runs)
-        for (const ChaosRun::ClauseRecord& clause : chaos->record())
-            if (clause.kind == kind) total += clause.report.fired;
+    for (const auto& chaos : chaos_runs) total += chaos->fired(kind);
     return total;
 }
 

@@ -9,6 +9,13 @@ namespace {
 
 constexpr std::size_t kind_count = raft::message_kind_count;
 
+// Returns those of the nodes that can send or get this kind of message.
+NodeSet possible_ends(std::uint8_t kind, NodeSet nodes) {
+    const bool is_of_clients = raft::MessageKind{kind} == raft::MessageKind::request ||
+                               raft::MessageKind{kind} == raft::MessageKind::reply;
+    return is_of_clients ? nodes : nodes & NodeSet::first(max_nodes);
+}
+
 }  // namespace
 
 std::size_t MessageCounts::Counts::slot(std::uint8_t kind, NodeId from, NodeId to,
@@ -61,8 +68,8 @@ MessageCounts::Counts MessageCounts::counts() const {
     // `kind_count` is one past the last kind, so this slot is one past the end of the table.
     counts.values.resize(counts.slot(kind_count, nobody, nobody, last_answer_));
     for (std::uint8_t kind = 0; kind < kind_count; ++kind)
-        for (const NodeId from : everyone)
-            for (const NodeId to : everyone)
+        for (const NodeId from : possible_ends(kind, everyone))
+            for (const NodeId to : possible_ends(kind, everyone))
                 for (const ReplyAnswer answer :
                      {ReplyAnswer::any, ReplyAnswer::accepted, ReplyAnswer::rejected})
                     // The table has no room for answers beyond the highest that a condition
@@ -79,8 +86,8 @@ std::uint64_t MessageCounts::sent(const MessageCount& test, NodeSet from, NodeSe
     if (at_start.values.empty()) return 0;  // that time is in the future
     std::uint64_t total = 0;
     for (const std::uint8_t kind : kinds_of(test.kind))
-        for (const NodeId sender : from)
-            for (const NodeId receiver : to)
+        for (const NodeId sender : possible_ends(kind, from))
+            for (const NodeId receiver : possible_ends(kind, to))
                 if (sender != receiver)
                     total += cluster_.world().messages_sent(kind, sender, receiver, test.answer) -
                              at_start.values[at_start.slot(kind, sender, receiver, test.answer)];

@@ -131,6 +131,7 @@ ChaosRun::ChaosRun(const Step& step, const Targets& on, std::uint64_t seed)
             profile.clauses.push_back(
                 {std::move(action), clause.every, clause.lasting, clause.text, clause.ordinal});
             sources_.push_back(&clause);
+            kinds_.push_back(kind);
         }
     }
     injector_ = std::make_unique<sim::ChaosInjector>(cluster.world(), std::move(profile));
@@ -158,10 +159,19 @@ std::vector<ChaosRun::ClauseRecord> ChaosRun::record() const {
         const auto* on = std::get_if<ChaosOnMachines>(&clause.action);
         const bool depends_on_raft =
             on != nullptr && row_of(on->fault).if_idle == FaultRow::IfIdle::depends_on_raft;
-        records.push_back({clause.at, fault_kind(clause.action), clause.is_precaution, is_too_rare,
-                           reports[i], depends_on_raft});
+        records.push_back(
+            {clause.at, kinds_[i], clause.is_precaution, is_too_rare, reports[i], depends_on_raft});
     }
     return records;
+}
+
+std::uint64_t ChaosRun::fired(FaultKind kind) const {
+    if (std::find(kinds_.begin(), kinds_.end(), kind) == kinds_.end()) return 0;
+    const std::vector<sim::ChaosInjector::ClauseReport> reports = injector_->report();
+    std::uint64_t total = 0;
+    for (std::size_t i = 0; i < reports.size(); ++i)
+        if (kinds_[i] == kind) total += reports[i].fired;
+    return total;
 }
 
 }  // namespace whitewater::scenarios

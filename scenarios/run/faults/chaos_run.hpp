@@ -39,13 +39,16 @@ class ChaosRun {
         bool depends_on_raft = false;  // as FaultRow::IfIdle describes it
     };
     std::vector<ClauseRecord> record() const;
+    // Returns how often the clauses with this kind of fault had an effect.
+    std::uint64_t fired(FaultKind kind) const;
 
   private:
     bool has_no_turn() const;
 
     const Chaos& chaos_;
-    std::vector<ChaosClause> clauses_;         // the resolvers refer to their selectors
-    std::vector<const ChaosClause*> sources_;  // by index of the simulator's clause
+    std::vector<ChaosClause> clauses_;             // the resolvers refer to their selectors
+    std::vector<const ChaosClause*> sources_;      // by index of the simulator's clause
+    std::vector<std::optional<FaultKind>> kinds_;  // likewise
     std::unique_ptr<sim::ChaosInjector> injector_;
 };
 

@@ -1,8 +1,6 @@
 // Evaluates each kind of selector.
 #include "scenarios/run/setup/selection.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -24,6 +22,16 @@ NodeSet nodes_in_range(const SelectorItem& item) {
 NodeSet nodes_with_names(const kv::Cluster& cluster) {
     const kv::ClusterSettings& settings = cluster.settings();
     return NodeSet::first(settings.nodes + settings.learners + settings.spares) | cluster.clients();
+}
+
+// Returns true if the selector has `rest`, which depends on all other selectors of its line.
+bool has_rest(const Selector& selector) {
+    for (const auto* items : {&selector.items, &selector.except})
+        for (const SelectorItem& item : *items)
+            if (item.pick == Pick::rest ||
+                (!item.argument.empty() && has_rest(item.argument.front())))
+                return true;
+    return false;
 }
 
 }  // namespace
@@ -79,12 +87,13 @@ NodeSet Selection::nodes_of(const Selector& selector, Context context) const {
 }
 
 NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) const {
+    if (item.pick == Pick::node) return NodeSet::of(item.node) & context.allowed;
     const raft::Configuration& configuration = cluster_.configuration();
     const NodeSet servers = cluster_.servers() & context.allowed;
     const NodeSet members = configuration.members() & servers;
     const NodeSet voters = configuration.voters() & servers;
-    const std::uint32_t majority = cluster_.membership().quorum_of(configuration.voters());
-    const std::uint32_t minority = configuration.voters().size() - majority;
+    const auto majority = [&] { return cluster_.membership().quorum_of(configuration.voters()); };
+    const auto minority = [&] { return configuration.voters().size() - majority(); };
     const auto argument = [this, &item, &context] {
         Context inner = context;
         inner.allowed = nodes_with_names(cluster_);
@@ -95,8 +104,8 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
         return leader.has_value() ? NodeSet::of(*leader) : NodeSet();
     };
     switch (item.pick) {
-        case Pick::node:
-            return NodeSet::of(item.node) & context.allowed;
+        case Pick::node:  // most items are nodes, so those come before all else
+            break;
         case Pick::range:
             return nodes_in_range(item) & context.allowed;
         case Pick::name: {
@@ -122,14 +131,14 @@ NodeSet Selection::nodes_of(const SelectorItem& item, const Context& context) co
         case Pick::rest:
             return servers - context.named;
         case Pick::majority:
-            return sim::choose_nodes(voters, majority, context.key);
+            return sim::choose_nodes(voters, majority(), context.key);
         case Pick::minority:
-            return sim::choose_nodes(voters, minority, context.key);
+            return sim::choose_nodes(voters, minority(), context.key);
         case Pick::minority_with: {
             const NodeSet core = argument();
             return core |
                    sim::choose_nodes(voters - core,
-                                     minority - std::min<std::uint64_t>(minority, core.size()),
+                                     minority() - std::min<std::uint64_t>(minority(), core.size()),
                                      context.key);
         }
         case Pick::learners:
@@ -168,21 +177,24 @@ std::variant<std::vector<NodeSet>, Unmatched> Selection::choose(
     context.allowed = nodes_with_names(cluster_);
     context.named = context.allowed;  // so `rest` matches nothing in this first pass
     NodeSet named;
-    for (std::size_t i = 0; i < line.size(); ++i) {
+    bool needs_named = false;
+    for (const Selector* selector : line) needs_named = needs_named || has_rest(*selector);
+    for (std::size_t i = 0; needs_named && i < line.size(); ++i) {
         context.key = key.with(i);
         named = named | nodes_of(*line[i], context);
         if (!line[i]->except.empty()) named = named | union_of(line[i]->except, context);
     }
     context.named = named;
     std::vector<NodeSet> chosen;
+    chosen.reserve(line.size());
     for (std::size_t i = 0; i < line.size(); ++i) {
         context.key = key.with(i);
         chosen.push_back(nodes_of(*line[i], context));
-        if (const std::optional<Selector> missing = missing_part(*line[i], chosen.back(), context))
-            return Unmatched{
-                missing->at,
-                fmt::format("no {} at {}", words_of(*missing), to_text(cluster_.world().now())),
-                words_of(*missing)};
+        const std::optional<Selector> missing = missing_part(*line[i], chosen.back(), context);
+        if (!missing) continue;
+        const std::string words = words_of(*missing);
+        return Unmatched{missing->at, "no " + words + " at " + to_text(cluster_.world().now()),
+                         words};
     }
     return chosen;
 }
