@@ -36,16 +36,24 @@ Duration duration_in(const Json& json) {
     return {static_cast<std::int64_t>(us)};
 }
 
+// Returns an empty object. One that has to grow copies all of its values, however deep.
+Json object_with_room_for(std::size_t fields) {
+    Json json = Json::object();
+    json.get_ref<Json::object_t&>().reserve(fields);
+    return json;
+}
+
 // Writes "costs". Each kind of wasted work, such as needless elections, has a list: its needless
 // cases, all its cases, and optionally the server and the time of the first needless one.
 void write_counts(const scenarios::BudgetCounts& counts, Json& json) {
-    if (!counts.empty()) json["costs"] = Json::object();
+    if (counts.empty()) return;
+    Json& costs = json["costs"] = object_with_room_for(counts.size());
     for (std::size_t i = 0; i < counts.size(); ++i) {
         const auto& [cost, server, first_time] = counts[i];
         if (cost.all == 0) continue;
-        json["costs"][std::string(all_budgets()[i].name)] =
-            server == nobody ? Json{cost.needless, cost.all}
-                             : Json{cost.needless, cost.all, server.value, first_time.us};
+        Json& list = costs[std::string(all_budgets()[i].name)];
+        list = Json::array_t{cost.needless, cost.all};
+        if (server != nobody) list.insert(list.end(), {server.value, first_time.us});
     }
 }
 
@@ -233,7 +241,7 @@ Result<Plan> plan_in_file(const std::string& name) {
 // `merge` can count the run without repeating it. Most empty fields are left out, because a log may
 // have millions of lines.
 std::string to_json(const RunRecord& record) {
-    Json json;
+    Json json = object_with_room_for(32);
     json["seed"] = record.run.seed;
     json["scenario"] = record.run.scenario;
     const scenarios::RunResult& result = record.result;

@@ -57,10 +57,9 @@ inline auto fields_of(scenarios::Trial& trial) {
 }
 
 // Writes a value for read_value(). A worker is a fork of this program, so a trivially copyable
-// value is written as its raw bytes. `value` is a copy because fields_of(), which also serves for
-// reading, takes no constant.
+// value is written as its raw bytes.
 template <class Value>
-void write_value(Value value, Writer& writer) {
+void write_value(const Value& value, Writer& writer) {
     if constexpr (std::is_same_v<Value, std::string>) {
         writer.blob(as_bytes(value));
     } else if constexpr (requires { value.second; }) {
@@ -72,17 +71,20 @@ void write_value(Value value, Writer& writer) {
         writer.raw({reinterpret_cast<const std::uint8_t*>(&value), sizeof value});
     } else if constexpr (requires { value.size(); }) {
         writer.u64(value.size());
-        for (auto& item : value) write_value(std::move(item), writer);
+        for (const auto& item : value) write_value(item, writer);
     } else {
-        std::apply([&writer](auto&... field) { (write_value(std::move(field), writer), ...); },
-                   fields_of(value));
+        // fields_of() also serves for reading, so it takes no constant.
+        std::apply([&writer](const auto&... field) { (write_value(field, writer), ...); },
+                   fields_of(const_cast<Value&>(value)));
     }
 }
 
 // Returns the bytes that write_value() writes for each of the values, in order.
 template <class... Value>
 Bytes serialized(const Value&... values) {
+    constexpr std::size_t usual_size = 512;
     Bytes bytes;
+    bytes.reserve(usual_size);
     Writer writer(bytes);
     (write_value(values, writer), ...);
     return bytes;
