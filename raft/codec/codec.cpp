@@ -75,13 +75,13 @@ std::uint32_t checksum_of(Tag tag, ByteView fields) {
 class Envelope {
   public:
     Envelope(Bytes& out, Tag tag, std::size_t extra = 0)
-        : out_(out), tag_(tag), begin_(out.size()), to_(nullptr) {
-        out.resize(begin_ + envelope_size + 8 * words_of(tag) + extra);
-        to_ = FixedWriter(out.data() + begin_ + envelope_size);
-    }
+        : tag_(tag),
+          size_(8 * words_of(tag) + extra),
+          begin_(appending(envelope_size + size_, out).position()),
+          to_(begin_ + envelope_size) {}
     ~Envelope() {
-        FixedWriter head(out_.data() + begin_);
-        head.u32(checksum_of(tag_, ByteView(out_).subspan(begin_ + envelope_size)));
+        FixedWriter head(begin_);
+        head.u32(checksum_of(tag_, {begin_ + envelope_size, size_}));
         head.u32(static_cast<std::uint32_t>(tag_));
     }
     Envelope(const Envelope&) = delete;
@@ -94,9 +94,9 @@ class Envelope {
     void raw(ByteView bytes) { to_.raw(bytes); }
 
   private:
-    Bytes& out_;
     Tag tag_;
-    std::size_t begin_;
+    std::size_t size_;  // of the fields
+    std::uint8_t* begin_;
     FixedWriter to_;
 };
 
@@ -112,68 +112,13 @@ class WordReader {
     std::uint64_t hash() { return from_.u64(); }
     Term term() { return {word()}; }
     Index index() { return {word()}; }
-    EntryId entry_id() {
-        const Term of = term();
-        return {of, index()};
-    }
+    EntryId entry_id() { return {term(), index()}; }
     bool ok() const { return all_ < message_limit; }
 
   private:
     FixedReader from_;
     std::uint64_t all_ = 0;
 };
-
-// Creates the message in place, because copying it right after writing it would be slow.
-template <class M>
-M& create(std::optional<Message>& message) {
-    return std::get<M>(message.emplace(std::in_place_type<M>));
-}
-
-// Each of these functions reads one message. It returns false if a number is too large.
-
-bool request_vote(WordReader& from, Tag tag, std::optional<Message>& message) {
-    auto& m = create<RequestVote>(message);
-    m.kind = tag == Tag::pre_vote ? VoteKind::pre_vote : VoteKind::vote;
-    m.is_transfer = tag == Tag::request_vote_in_transfer;
-    m.term = from.term();
-    m.last = from.entry_id();
-    return from.ok();
-}
-
-bool request_vote_reply(WordReader& from, VoteKind kind, VoteAnswer answer,
-                        std::optional<Message>& message) {
-    auto& m = create<RequestVoteReply>(message);
-    m.kind = kind;
-    m.term = from.term();
-    m.answer = answer;
-    return from.ok();
-}
-
-bool accepted(WordReader& from, std::optional<Message>& message) {
-    auto& m = create<AppendEntriesReply>(message);
-    m.term = from.term();
-    m.outcome = AppendOutcome::accepted;
-    m.read_round = from.word();
-    m.match = from.index();
-    return from.ok();
-}
-
-bool conflict(WordReader& from, std::optional<Message>& message) {
-    auto& m = create<AppendEntriesReply>(message);
-    m.term = from.term();
-    m.outcome = AppendOutcome::conflict;
-    m.read_round = from.word();
-    m.rejected = from.index();
-    m.conflict = from.entry_id();
-    return from.ok();
-}
-
-bool stale_term(WordReader& from, std::optional<Message>& message) {
-    auto& m = create<AppendEntriesReply>(message);
-    m.term = from.term();
-    m.outcome = AppendOutcome::stale_term;
-    return from.ok();
-}
 
 // Returns true if there are exactly m.entries.count entries, and if their terms never decrease and
 // lie between the term of m.prev and the leader's (§3.5).
@@ -190,70 +135,63 @@ bool are_well_formed(const AppendEntries& m) {
     return reader.ok() && count == m.entries.count && before <= m.term;
 }
 
-bool append_entries(WordReader& from, ByteView tail, std::optional<Message>& message) {
-    auto& m = create<AppendEntries>(message);
-    m.term = from.term();
-    m.prev = from.entry_id();
-    m.commit = from.index();
-    m.read_round = from.word();
-    if (tail.size() < 8 || !from.ok()) return false;
+std::optional<Message> append_entries(WordReader& from, ByteView tail) {
+    AppendEntries m{from.term(), from.entry_id(), from.index(), from.word(), {}};
+    if (tail.size() < 8) return std::nullopt;
     const std::uint64_t count = FixedReader(tail.data()).u64();
-    if (count > tail.size()) return false;  // before the cast to 32 bits
+    if (count > tail.size()) return std::nullopt;  // before the cast to 32 bits
     m.entries = {static_cast<std::uint32_t>(count), tail.subspan(8)};
-    return are_well_formed(m);
+    if (!are_well_formed(m)) return std::nullopt;
+    return m;
 }
 
-bool install_snapshot(WordReader& from, ByteView tail, std::optional<Message>& message) {
+std::optional<Message> install_snapshot(WordReader& from, ByteView tail) {
     const InstallSnapshot m{
         from.term(), from.entry_id(), from.word(), from.word(), {from.hash(), from.word(), tail}};
-    message = m;
-    return from.ok() && m.last.term <= m.term;
+    if (m.last.term > m.term) return std::nullopt;
+    return m;
 }
 
-bool install_snapshot_reply(WordReader& from, std::optional<Message>& message) {
-    message = InstallSnapshotReply{from.term(), from.word(), from.hash(), from.word(), from.word()};
-    return from.ok();
-}
-
-// Reads the fields that follow the envelope.
-bool read(Tag tag, ByteView fields, std::optional<Message>& message) {
-    WordReader from(fields.data());
+// Reads the words that follow the envelope. `tail` is what follows them.
+std::optional<Message> read(Tag tag, WordReader& from, ByteView tail) {
+    using enum AppendOutcome;
     switch (tag) {
         case Tag::request_vote:
+            return RequestVote{VoteKind::vote, from.term(), from.entry_id()};
         case Tag::request_vote_in_transfer:
+            return RequestVote{VoteKind::vote, from.term(), from.entry_id(), true};
         case Tag::pre_vote:
-            return request_vote(from, tag, message);
+            return RequestVote{VoteKind::pre_vote, from.term(), from.entry_id()};
         case Tag::vote_granted:
-            return request_vote_reply(from, VoteKind::vote, VoteAnswer::granted, message);
+            return RequestVoteReply{VoteKind::vote, from.term(), VoteAnswer::granted};
         case Tag::vote_refused:
-            return request_vote_reply(from, VoteKind::vote, VoteAnswer::refused, message);
+            return RequestVoteReply{VoteKind::vote, from.term(), VoteAnswer::refused};
         case Tag::pre_vote_granted:
-            return request_vote_reply(from, VoteKind::pre_vote, VoteAnswer::granted, message);
+            return RequestVoteReply{VoteKind::pre_vote, from.term(), VoteAnswer::granted};
         case Tag::pre_vote_refused:
-            return request_vote_reply(from, VoteKind::pre_vote, VoteAnswer::refused, message);
+            return RequestVoteReply{VoteKind::pre_vote, from.term(), VoteAnswer::refused};
         case Tag::append_entries:
-            return append_entries(from, fields.subspan(8 * words_of(tag)), message);
+            return append_entries(from, tail);
         case Tag::append_accepted:
-            return accepted(from, message);
+            return AppendEntriesReply{from.term(), accepted, from.word(), from.index(), {}, {}};
         case Tag::append_conflict:
-            return conflict(from, message);
+            return AppendEntriesReply{from.term(), conflict,     from.word(),
+                                      {},          from.index(), from.entry_id()};
         case Tag::append_stale_term:
-            return stale_term(from, message);
+            return AppendEntriesReply{from.term(), stale_term, 0, {}, {}, {}};
         case Tag::install_snapshot:
-            return install_snapshot(from, fields.subspan(8 * words_of(tag)), message);
+            return install_snapshot(from, tail);
         case Tag::install_snapshot_reply:
-            return install_snapshot_reply(from, message);
+            return InstallSnapshotReply{from.term(), from.word(), from.hash(), from.word(),
+                                        from.word()};
         case Tag::timeout_now:
-            message = TimeoutNow{from.term()};
-            return from.ok();
+            return TimeoutNow{from.term()};
         case Tag::read_index:
-            message = ReadIndex{from.term(), from.word(), {from.word()}};
-            return from.ok();
+            return ReadIndex{from.term(), from.word(), {from.word()}};
         case Tag::read_index_reply:
-            message = ReadIndexReply{from.term(), from.word(), {from.word()}, from.entry_id()};
-            return from.ok();
+            return ReadIndexReply{from.term(), from.word(), {from.word()}, from.entry_id()};
     }
-    return false;  // an unknown tag
+    return std::nullopt;  // an unknown tag
 }
 
 }  // namespace
@@ -315,17 +253,18 @@ void encode(const ReadIndexReply& m, Bytes& out) {
 }
 
 [[gnu::flatten, gnu::noinline]] std::optional<Message> decode(ByteView bytes) {
-    std::optional<Message> message;
-    if (bytes.size() < envelope_size) return message;
+    if (bytes.size() < envelope_size) return std::nullopt;
     FixedReader envelope(bytes.data());
     const std::uint32_t expected = envelope.u32();
     const auto tag = static_cast<Tag>(envelope.u32());
     const ByteView fields = bytes.subspan(envelope_size);
-    if (expected != checksum_of(tag, fields)) return message;
+    if (expected != checksum_of(tag, fields)) return std::nullopt;
     const std::size_t size = 8 * words_of(tag);
     const bool has_tail = tag == Tag::append_entries || tag == Tag::install_snapshot;
-    if (has_tail ? fields.size() < size : fields.size() != size) return message;
-    if (!read(tag, fields, message)) message.reset();
+    if (has_tail ? fields.size() < size : fields.size() != size) return std::nullopt;
+    WordReader from(fields.data());
+    std::optional<Message> message = read(tag, from, fields.subspan(size));
+    if (!from.ok()) message.reset();
     return message;
 }
 

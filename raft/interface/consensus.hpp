@@ -99,6 +99,9 @@ struct ByteRange {
     std::uint32_t begin = 0;
     std::uint32_t end = 0;
 };
+inline ByteRange range_from(std::size_t begin, const Bytes& bytes) {
+    return {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(bytes.size())};
+}
 
 // The promise that a message makes to its receiver: a vote, or that entries are on disk. A checker
 // verifies that no promise leaves before it is durable.

@@ -55,20 +55,15 @@ void describe(const M& m, const Log& log, MessageContent& content) {
 
 template <class M>
 ByteRange encoded(const M& m, Bytes& out) {
-    const auto begin = static_cast<std::uint32_t>(out.size());
+    const std::size_t begin = out.size();
     encode(m, out);
-    return {begin, static_cast<std::uint32_t>(out.size())};
+    return range_from(begin, out);
 }
 
 }  // namespace
 
 void Server::start(LocalTime now, const DiskImage& disk, Effects& effects) {
     effects.clear();
-    effects.bytes.reserve(2'048);  // growing from nothing would be much of a short life
-    effects.messages.reserve(4);
-    output_.messages.reserve(4);
-    effects.observations.reserve(8);
-    output_.observations.reserve(8);
     auto found = recover(disk);
     if (const auto* corruption = std::get_if<Corruption>(&found)) {
         corruption_ = *corruption;

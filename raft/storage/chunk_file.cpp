@@ -23,7 +23,7 @@ ChunkFile::Contents ChunkFile::read(ByteView file) {
 }
 
 FileWrite ChunkFile::append(const Chunk& chunk, Bytes& out) {
-    const auto begin = static_cast<std::uint32_t>(out.size());
+    const std::size_t begin = out.size();
     Writer to(out);
     to.u32(checksum_of(chunk));
     to.u64(chunk.snapshot);
@@ -31,7 +31,7 @@ FileWrite ChunkFile::append(const Chunk& chunk, Bytes& out) {
     to.blob(chunk.bytes);
     const std::uint64_t offset = chunk.offset == 0 ? 0 : end_;
     end_ = offset + ByteView(out).subspan(begin).size();
-    return {FileId::snapshot, offset, {begin, static_cast<std::uint32_t>(out.size())}};
+    return {FileId::snapshot, offset, range_from(begin, out)};
 }
 
 }  // namespace whitewater::raft

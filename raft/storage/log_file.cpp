@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "sim/base/bytes.hpp"
 #include "sim/base/check.hpp"
@@ -118,12 +119,8 @@ FileWrite LogFile::append(const Record& record, Bytes& out) {
     head.u32(log_magic);
     head.u32(end_.chain);
 
-    FileWrite write;
-    write.file = FileId::log;
-    write.offset = end_.offset;
-    write.bytes = {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(out.size())};
-    end_.offset += out.size() - begin;
-    return write;
+    const std::uint64_t offset = std::exchange(end_.offset, end_.offset + out.size() - begin);
+    return {FileId::log, offset, range_from(begin, out)};
 }
 
 std::variant<LogFile::Contents, Corruption> LogFile::read(ByteView file, std::uint64_t durable,

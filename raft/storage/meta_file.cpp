@@ -74,11 +74,7 @@ Sector read_sector(ByteView file, SectorLayout layout, std::size_t number) {
         head.u32(meta_magic);
         head.u32(checksum(ByteView(sector + 8, record_size - 8)));
     }
-    FileWrite write;
-    write.file = FileId::meta;
-    write.offset = layout.offset_of(first_sector_of(version_));
-    write.bytes = {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(out.size())};
-    return write;
+    return {FileId::meta, layout.offset_of(first_sector_of(version_)), range_from(begin, out)};
 }
 
 std::variant<MetaFile::Contents, Corruption> MetaFile::read(ByteView file) {

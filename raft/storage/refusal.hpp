@@ -11,9 +11,9 @@ namespace whitewater::raft {
 // Halts the server, and leaves the reason in its log.
 inline void refuse_to_start(const Corruption& corruption, Effects& effects) {
     const std::string_view reason = corruption.what;
-    const auto begin = static_cast<std::uint32_t>(effects.bytes.size());
+    const std::size_t begin = effects.bytes.size();
     effects.bytes.insert(effects.bytes.end(), reason.begin(), reason.end());
-    effects.add_rare().notes.push_back({begin, static_cast<std::uint32_t>(effects.bytes.size())});
+    effects.add_rare().notes.push_back(range_from(begin, effects.bytes));
     effects.halted = true;
 }
 

@@ -156,6 +156,7 @@ class FixedWriter {
         std::memcpy(to_, v.data(), v.size());
         to_ += v.size();
     }
+    std::uint8_t* position() const { return to_; }  // of the next word
 
   private:
     template <class Word>

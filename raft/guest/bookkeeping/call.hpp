@@ -33,9 +33,9 @@ struct WorkSize {
 
 // Appends `data` to `out`, and returns where it is.
 inline ByteRange append(ByteView data, Bytes& out) {
-    const auto begin = static_cast<std::uint32_t>(out.size());
+    const std::size_t begin = out.size();
     out.insert(out.end(), data.begin(), data.end());
-    return {begin, static_cast<std::uint32_t>(out.size())};
+    return range_from(begin, out);
 }
 
 inline ByteView part_of(ByteView bytes, ByteRange range) {
