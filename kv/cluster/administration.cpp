@@ -56,10 +56,7 @@ bool Cluster::replace(NodeId node) {
 }
 
 void Cluster::report_replaced(NodeId node) {
-    raft::Observation observation;
-    observation.kind = raft::ObservationKind::replaced;
-    observation.node = node;
-    on_observation(observation);
+    on_observation({.kind = raft::ObservationKind::replaced, .node = node});
 }
 
 // Tells the trace, the safety checkers, and the clients about a newly committed configuration.
@@ -96,12 +93,10 @@ void Cluster::report_moved_leases() {
 }
 
 void Cluster::report_lease(NodeId node, Time end) {
-    raft::Observation observation;
-    observation.kind = raft::ObservationKind::leased;
-    observation.node = node;
-    observation.term = view(node).term;
-    observation.hash = static_cast<std::uint64_t>(end.us);
-    on_observation(observation);
+    on_observation({.kind = raft::ObservationKind::leased,
+                    .node = node,
+                    .term = view(node).term,
+                    .hash = static_cast<std::uint64_t>(end.us)});
 }
 
 }  // namespace whitewater::kv

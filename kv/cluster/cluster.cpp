@@ -190,6 +190,7 @@ bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
 }
 
 [[gnu::noinline]] void Cluster::follow_leaders_and_members(const raft::Observation& said) {
+    note_role_of(said.node);
     if (said.kind == raft::ObservationKind::role_changed && said.role == raft::Role::leader) {
         ++elections_;
         if (last_elected_ != nobody && last_elected_ != said.node)
@@ -202,6 +203,12 @@ bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
     if (!membership_.follow(said, views_[said.node])) return;
     unsettled_at_ = world_.now();
     members_changed();
+}
+
+void Cluster::note_role_of(NodeId node) {
+    const NodeSet it = NodeSet::of(node);
+    up_ = view(node).is_up ? up_ | it : up_ - it;
+    leaders_ = view(node).role == raft::Role::leader ? leaders_ | (it & up_) : leaders_ - it;
 }
 
 [[gnu::noinline]] void Cluster::report_new_violations() {
@@ -241,10 +248,7 @@ void Cluster::on_applied(NodeId node, raft::EntryId entry, const Command& comman
     const std::optional<std::uint64_t> again =
         operations_.applied(entry, command, taken, world_.now());
     if (!again.has_value()) return;
-    sim::Record event;
-    event.seq = world_.recorder().last();
-    event.time = world_.now();
-    event.node = node;
+    sim::Record event{.seq = last_event(), .time = world_.now(), .node = node};
     event.term = entry.term.value;
     event.a = entry.index.value;
     const linearizability::History& history = operations_.history();
@@ -313,6 +317,7 @@ void Cluster::on_stopped(NodeId node) {
     ServerView& view = views_[node];
     const ServerState before = view;
     view.went_down();
+    note_role_of(node);
     emitter_.emit_change(node, before, view);
     leases_.erase(node);
     safety_.crashed(node);
@@ -358,22 +363,10 @@ void Cluster::on_result(NodeId client, const Task& task, const OperationResult& 
 
 // Queries that the conditions of scenarios use.
 
-NodeSet Cluster::up() const {
-    NodeSet running;
-    for (const NodeId id : servers_)
-        if (view(id).is_up) running.insert(id);
-    return running;
-}
-
-bool Cluster::is_leader(NodeId node) const {
-    return view(node).is_up && view(node).role == raft::Role::leader;
-}
-
 std::optional<NodeId> Cluster::leader(NodeSet among) const {
     std::optional<NodeId> latest;
-    for (const NodeId id : among& servers_)
-        if (is_leader(id) && (!latest.has_value() || view(id).term > view(*latest).term))
-            latest = id;
+    for (const NodeId id : among& servers_& leaders_)
+        if (!latest.has_value() || view(id).term > view(*latest).term) latest = id;
     // A server whose log we can't see may report no terms. If n1 is cut off but still believes that
     // it leads, and n2 was elected later, the result must be n2.
     const bool lacks_terms =
@@ -381,13 +374,6 @@ std::optional<NodeId> Cluster::leader(NodeSet among) const {
     if (lacks_terms && among.contains(last_elected_) && is_leader(last_elected_))
         return last_elected_;
     return latest;
-}
-
-std::uint32_t Cluster::leader_count() const {
-    std::uint32_t count = 0;
-    for (const NodeId id : servers_)
-        if (is_leader(id)) ++count;
-    return count;
 }
 
 bool Cluster::log_holds(NodeId node, std::string_view value) const {

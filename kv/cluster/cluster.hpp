@@ -151,17 +151,17 @@ class Cluster final : public ReplicaListener, public ClientListener {
     }
     NodeSet running_members() const { return up() & configuration().members(); }
     NodeSet clients() const { return clients_; }
-    NodeSet up() const;
+    NodeSet up() const { return up_ & servers_; }
     // Returns the servers that are down because they have left the cluster.
     NodeSet departed() const { return departed_; }
     // Returns the servers that have said that the cluster has formed. Only some guests do.
     NodeSet formed() const { return formed_; }
     const ServerView& view(NodeId node) const { return views_[node]; }
-    bool is_leader(NodeId node) const;
+    bool is_leader(NodeId node) const { return leaders_.contains(node); }
     // Returns the server in `among` that leads the highest term, by its own belief; nullopt if none
     // is up and believes that it leads.
     std::optional<NodeId> leader(NodeSet among) const;
-    std::uint32_t leader_count() const;
+    std::uint32_t leader_count() const { return (leaders_ & servers_).size(); }
     // Returns the last other server that was elected before the latest one; empty if none was.
     NodeSet former_leader() const { return former_leader_; }
     bool log_holds(NodeId node, std::string_view value) const;
@@ -245,6 +245,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void look_before(const raft::Observation& said);
     void follow_with_facts(const raft::Observation& said);
     void follow_leaders_and_members(const raft::Observation& said);
+    void note_role_of(NodeId node);
     void members_changed();
     void report_replaced(NodeId node);
     void note_start(const raft::Settings& start);
@@ -255,6 +256,7 @@ class Cluster final : public ReplicaListener, public ClientListener {
     ClusterSettings settings_;
     NodeSet servers_;
     NodeSet clients_;
+    NodeSet up_, leaders_;  // as in `views_`; conditions ask after each event
     NodeSet departed_;
     NodeSet formed_;
     ServerViews views_;

@@ -222,10 +222,10 @@ raft::Index Replica::first_entries() const {
 [[gnu::noinline]] void Replica::restore(const raft::Restore& snapshot) {
     store_ = store_in(snapshot.state, store_.take_application());
     applied_ = snapshot.last.index;
-    raft::Observation seen = observation(raft::ObservationKind::restored);
-    seen.entry = snapshot.last;
-    seen.hash = store_.hash();
-    listener_.on_observation(seen);
+    listener_.on_observation({.kind = raft::ObservationKind::restored,
+                              .node = machine_.id(),
+                              .entry = snapshot.last,
+                              .hash = store_.hash()});
     settle_by_sessions();
 }
 
@@ -257,9 +257,10 @@ void Replica::transmit() {
         label.answer = message.content->refusal == raft::Refusal::none ? ReplyAnswer::accepted
                                                                        : ReplyAnswer::rejected;
     if (message.promise.kind != Promise::Kind::none && !message.is_retransmission) {
-        const bool is_vote = message.promise.kind == Promise::Kind::vote;
-        raft::Observation promise = observation(is_vote ? raft::ObservationKind::vote_sent
-                                                        : raft::ObservationKind::ack_sent);
+        using enum raft::ObservationKind;
+        raft::Observation promise{message.promise.kind == Promise::Kind::vote ? vote_sent
+                                                                              : ack_sent};
+        promise.node = machine_.id();
         promise.peer = message.to;
         promise.term = message.promise.term;
         promise.entry.index = message.promise.match;
@@ -281,13 +282,6 @@ void Replica::transmit() {
              message.index, label.answer == ReplyAnswer::accepted,
              label.answer == ReplyAnswer::rejected},
             sent);
-}
-
-raft::Observation Replica::observation(raft::ObservationKind kind) const {
-    raft::Observation observation;
-    observation.kind = kind;
-    observation.node = machine_.id();
-    return observation;
 }
 
 }  // namespace whitewater::kv

@@ -177,7 +177,6 @@ class Replica : public sim::Process, private raft::StateMachine {
     void answer(NodeId client, const Reply& reply, OperationKind kind = OperationKind::get);
     void pass_to_own_state(const Command& command);
     void pass_on_from_own_state();
-    raft::Observation observation(raft::ObservationKind kind) const;
 
     sim::Machine& machine_;
     std::unique_ptr<raft::Consensus> consensus_;

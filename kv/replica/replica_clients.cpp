@@ -128,8 +128,8 @@ Effect effect_of(Store::Taken taken) {
 [[gnu::flatten, gnu::noinline]] void Replica::apply(const raft::Committed& committed) {
     const raft::EntryId entry = committed.entry;
     applied_ = entry.index;
-    raft::Observation seen = observation(raft::ObservationKind::applied);
-    seen.entry = entry;
+    using enum raft::ObservationKind;
+    raft::Observation seen{.kind = applied, .node = machine_.id(), .entry = entry};
     if (committed.kind != raft::EntryKind::command) {
         seen.hash = store_.hash();
         listener_.on_observation(seen);

@@ -94,12 +94,12 @@ struct Observation {
     ObservationKind kind{};
     Role role{};
     std::uint8_t detail = 0;
-    NodeId node;
-    NodeId peer;
-    Term term;
-    EntryId entry;
+    NodeId node{};
+    NodeId peer{};
+    Term term{};
+    EntryId entry{};
     std::uint64_t hash = 0;  // of the log up to an entry, or of the state machine
-    Token token;
+    Token token{};
     Configuration configuration{};
 };
 

@@ -11,14 +11,11 @@ namespace whitewater::kv {
 using raft::Observation;
 using raft::ObservationKind;
 
-sim::Record TraceEmitter::record(TraceKind kind, NodeId node) const {
-    return {.time = timeline_.now,
-            .cause = timeline_.cause,
-            .kind = static_cast<sim::Kind>(kind),
-            .node = node};
-}
-
 namespace {
+
+constexpr sim::Kind as_event(TraceKind kind) {
+    return static_cast<sim::Kind>(kind);
+}
 
 void add_members(const raft::Configuration& configuration, sim::DetailList& details) {
     details.add(TraceDetail::voters, configuration.new_voters())
@@ -37,7 +34,7 @@ sim::Seq record_with(const raft::Configuration& configuration, sim::Record event
 sim::Record event_of(const Observation& said) {
     const bool is_of_write =
         said.kind == ObservationKind::persisting || said.kind == ObservationKind::persisted;
-    return {.kind = static_cast<sim::Kind>(trace_kind(said.kind)),
+    return {.kind = as_event(trace_kind(said.kind)),
             .label = said.detail,
             .node = said.node,
             .peer = said.peer,
@@ -92,51 +89,49 @@ void TraceEmitter::emit_change(NodeId node, const ServerState& before, const Ser
 }
 
 sim::Seq TraceEmitter::emit_invoke(NodeId client, const Task& task) {
-    sim::Record event = record(TraceKind::invoke, client);
+    sim::Record event{.kind = as_event(TraceKind::invoke), .node = client};
     event.op = task.op;
     event.peer = task.via;
     event.label = static_cast<std::uint8_t>(task.request.kind);
     words_.clear();
     append_words(task.request, words_);
-    return timeline_.recorder.record(std::move(event), words_);
+    return timeline_.record(std::move(event), words_);
 }
 
 sim::Seq TraceEmitter::emit_result(NodeId client, const Task& task, const OperationResult& result) {
-    sim::Record event = record(TraceKind::result, client);
+    sim::Record event{.kind = as_event(TraceKind::result), .node = client};
     event.op = task.op;
     event.peer = result.by;
     event.a = result.index;
     event.term = result.term;
     event.label = static_cast<std::uint8_t>(word_for(task.request.kind, result));
     if (result.response.outcome == Outcome::not_done)
-        return timeline_.recorder.record(std::move(event), never_happened);
+        return timeline_.record(std::move(event), never_happened);
     const bool has_value =
         result.ending == OperationResult::Ending::answered && result.response.value.has_value();
     if (has_value && task.request.kind == OperationKind::call)  // its answer may be binary
-        return timeline_.recorder.record(std::move(event), printable(*result.response.value));
-    return timeline_.recorder.record(
-        std::move(event),
-        has_value ? std::string_view(*result.response.value) : std::string_view());
+        return timeline_.record(std::move(event), printable(*result.response.value));
+    return timeline_.record(std::move(event), has_value ? std::string_view(*result.response.value)
+                                                        : std::string_view());
 }
 
 sim::Seq TraceEmitter::emit_read(NodeId node, OperationId op, raft::Index applied) {
-    sim::Record event = record(TraceKind::read_served, node);
-    event.op = op;
-    event.a = applied.value;
-    return timeline_.recorder.record(std::move(event));
+    return timeline_.record(
+        {.kind = as_event(TraceKind::read_served), .node = node, .op = op, .a = applied.value});
 }
 
 sim::Seq TraceEmitter::emit_proposed(NodeId node, OperationId op, raft::EntryId entry) {
-    sim::Record event = record(TraceKind::proposed, node);
+    sim::Record event{.kind = as_event(TraceKind::proposed), .node = node};
     event.op = op;
     event.term = entry.term.value;
     event.a = entry.index.value;
-    return timeline_.recorder.record(std::move(event));
+    return timeline_.record(std::move(event));
 }
 
 sim::Seq TraceEmitter::emit_step(std::string_view text, int line, StepKind kind,
                                  sim::Details details) {
-    sim::Record event = record(TraceKind::step, nobody);
+    sim::Record event{
+        .time = timeline_.now, .cause = timeline_.cause, .kind = as_event(TraceKind::step)};
     event.label = static_cast<std::uint8_t>(kind);
     const sim::Seq seq = timeline_.recorder.record_from_line(std::move(event), text, line);
     timeline_.recorder.annotate(details);
@@ -144,7 +139,7 @@ sim::Seq TraceEmitter::emit_step(std::string_view text, int line, StepKind kind,
 }
 
 sim::Seq TraceEmitter::emit_members(const raft::ConfigurationEntry& committed) {
-    sim::Record event = record(TraceKind::members, nobody);
+    sim::Record event{.kind = as_event(TraceKind::members)};
     event.term = committed.id.term.value;
     event.a = committed.id.index.value;
     return record_with(committed.configuration, event, timeline_);
@@ -155,7 +150,7 @@ sim::Seq TraceEmitter::emit_quorum(const raft::Configuration& first, raft::Quoru
     details.add(TraceDetail::of_voters, size.voters)
         .add(TraceDetail::to_elect, size.to_elect)
         .add(TraceDetail::to_commit, size.to_commit);
-    return record_with(first, record(TraceKind::members, nobody), timeline_, details);
+    return record_with(first, {.kind = as_event(TraceKind::members)}, timeline_, details);
 }
 
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, NodeSet who,
@@ -166,30 +161,28 @@ sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind, Nod
 sim::Seq TraceEmitter::emit_request(std::string_view text, RequestKind kind,
                                     const raft::Configuration& who,
                                     std::optional<Duration> lasting) {
-    sim::Record event = record(TraceKind::requested, nobody);
+    sim::Record event{.kind = as_event(TraceKind::requested)};
     event.label = static_cast<std::uint8_t>(kind);
     sim::DetailList details;
     details.add(sim::DetailKey::nodes, who.voters()).add(TraceDetail::learners, who.learners());
     if (lasting) details.add(TraceDetail::lasting_us, lasting->us);
-    return timeline_.recorder.record(std::move(event), details.view(), text);
+    return timeline_.record(std::move(event), details.view(), text);
 }
 
 sim::Seq TraceEmitter::emit_stall(NodeId node, Duration duration) {
-    sim::Record event = record(TraceKind::stalled, node);
-    event.a = static_cast<std::uint64_t>(duration.us);
-    return timeline_.recorder.record(std::move(event));
+    const auto lasting = static_cast<std::uint64_t>(duration.us);
+    return timeline_.record({.kind = as_event(TraceKind::stalled), .node = node, .a = lasting});
 }
 
 sim::Seq TraceEmitter::emit_observed(const raft::SequenceItem& item) {
-    sim::Record event = record(TraceKind::observed, item.node);
+    sim::Record event{.kind = as_event(TraceKind::observed), .node = item.node};
     event.a = item.position;
     event.b = item.hash;
     sim::DetailList details;
     if (item.subscriber != 0) details.add(TraceDetail::subscriber, item.subscriber);
     if (item.from != 0) details.add(TraceDetail::from_position, item.from);
     if (item.is_progress) details.add(TraceDetail::progress, true);
-    return timeline_.recorder.record(std::move(event), details.view(),
-                                     item.sequence + " " + item.shown);
+    return timeline_.record(std::move(event), details.view(), item.sequence + " " + item.shown);
 }
 
 void TraceEmitter::emit_traits(const raft::Configuration& first, const raft::Traits& traits) {
@@ -199,19 +192,19 @@ void TraceEmitter::emit_traits(const raft::Configuration& first, const raft::Tra
     if (traits.has_own_state) details.add(TraceDetail::own_state, true);
     if (traits.hides_log) details.add(TraceDetail::hidden_log, true);
     if (!details.view().is_empty())
-        record_with(first, record(TraceKind::members, nobody), timeline_, details);
+        record_with(first, {.kind = as_event(TraceKind::members)}, timeline_, details);
 }
 
 sim::Seq TraceEmitter::emit_converged() {
-    return timeline_.recorder.record(record(TraceKind::converged, nobody));
+    return timeline_.record({.kind = as_event(TraceKind::converged)});
 }
 
 sim::Seq TraceEmitter::emit_violation(raft::Check check, std::uint64_t ordinal,
                                       std::string_view text) {
-    sim::Record event = record(TraceKind::violation, nobody);
+    sim::Record event{.kind = as_event(TraceKind::violation)};
     event.label = static_cast<std::uint8_t>(check);
     event.a = ordinal;
-    return timeline_.recorder.record(std::move(event), {}, text);
+    return timeline_.record(std::move(event), {}, text);
 }
 
 }  // namespace whitewater::kv

@@ -49,7 +49,6 @@ class TraceEmitter {
 
   private:
     sim::Seq emit_with_more(const raft::Observation& said);
-    sim::Record record(TraceKind kind, NodeId node) const;
 
     sim::Timeline& timeline_;
     std::string words_;  // of the latest request
