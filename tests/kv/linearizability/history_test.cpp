@@ -47,6 +47,27 @@ TEST(History, FindsOperationsByTheirId) {
     EXPECT_FALSE(history.find(OperationId{2}));
 }
 
+TEST(History, FindsOperationsThatCameAfterASearch) {
+    History history;
+    for (std::uint64_t i = 1; i <= 3000; ++i) {
+        history.invoke(OperationId{i * i}, client(1), Request::get("x"));
+        const std::uint64_t earlier = i / 2 + 1;
+        if (i % 500 != 0) continue;
+        EXPECT_EQ(history.index_near({earlier * earlier}, 0), earlier - 1);
+    }
+}
+
+TEST(History, NoticesAnOldIdThatIsUsedAgain) {
+    History history;
+    for (std::uint64_t i = 2; i <= 9000; ++i)
+        history.invoke(OperationId{i * i}, client(1), Request::get("x"));
+    const auto call_again_and_search = [&history] {
+        history.invoke(OperationId{4}, client(1), Request::get("x"));
+        history.find(OperationId{2});
+    };
+    EXPECT_THROW(call_again_and_search(), CheckFailure);
+}
+
 TEST(History, RejectsImpossibleEvents) {
     History history;
     EXPECT_THROW(history.invoke(OperationId{0}, client(1), Request::get("x")), CheckFailure);

@@ -34,6 +34,33 @@ TEST(Determinism, TracingChangesNothing) {
     EXPECT_EQ(trace.records.size(), run(scenario, {}).figures.records);
 }
 
+// With a watcher, the loop looks after each event. Otherwise, it lets whole stretches pass.
+TEST(Determinism, ARunEndsAtTheSameEventWithoutAWatcher) {
+    const std::string load =
+        "nodes 3\nclients 4\nawait leader within 2s\n"
+        "load c1..c4 put 100% on 3 keys every 0s for ";
+    const std::string timeless = "network latency 0s\ndisk sync 0s\n";
+    RunOptions limited;
+    limited.max_events = 5'000;
+    RunOptions aborted;
+    aborted.abort = Abort{1'500, {}};
+    const std::pair<std::string, RunOptions> cases[] = {
+        {chaotic, {}},
+        {load + "50 operations\nawait load done within 9s\ncrash n1\n", {}},
+        {load + "300ms\nawait load done within 9s\ncrash n1\n", {}},
+        {load + "9s\nwait 9s\n", limited},
+        {load + "9s\nwait 9s\n", aborted},
+        {timeless + load + "9s\nwait 9s\n", {}}};
+    for (auto [text, options] : cases) {
+        const RunResult unwatched = play(text, options);
+        options.watch = [](const kv::Cluster&) {};
+        const RunResult watched = play(text, options);
+        EXPECT_EQ(unwatched.figures.records, watched.figures.records) << text;
+        EXPECT_EQ(unwatched.fingerprint, watched.fingerprint) << text;
+        EXPECT_EQ(complaint(unwatched), complaint(watched)) << text;
+    }
+}
+
 TEST(Determinism, ACommentAboveAStepChangesNoFingerprint) {
     const Scenario plain = scenario_of("nodes 3\nawait leader within 2s\ncrash n1\n");
     const Scenario commented =

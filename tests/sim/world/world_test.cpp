@@ -34,6 +34,20 @@ TEST(World, TimeAdvancesOnlyByEventsOrAdvanceTo) {
     EXPECT_THROW(harness.world().step(), CheckFailure);
 }
 
+TEST(World, AStretchEndsAtItsHorizon) {
+    WorldHarness harness(steady());
+    World& world = harness.world();
+    Horizon open{.time = Time::never()};
+    for (const std::int64_t us : {1, 2, 3, 3, 4, 5, 6, 7, 8, 9}) harness.at(Time{us}, [] {});
+    harness.at(Time{7}, [&] { open = {}; });
+    world.step({.time = Time{3}});
+    EXPECT_EQ(world.steps(), 3U);  // the caller may want to act before the second one at that time
+    world.step({.time = Time::never(), .steps = 6});
+    EXPECT_EQ(world.now(), Time{5});
+    world.step(open);
+    EXPECT_EQ(world.next_event(), Time{8});
+}
+
 TEST(World, CallsForTheSameTimeRunInOrder) {
     WorldHarness harness(steady());
     Words order;
