@@ -107,7 +107,7 @@ void Store::update_hash(Session& session) {
 }
 
 // Overwrites the response of `result`, which names the command's entry.
-void Store::execute(const Command& command, Result& result) {
+[[gnu::noinline]] void Store::execute(const Command& command, Result& result) {
     Response& response = result.response;
     response.outcome = Outcome::ok;
     response.value.reset();

@@ -140,7 +140,7 @@ void Raft::deadline_passed() {
         timeout();
 }
 
-[[gnu::flatten]] void Raft::persisted(Token token) {
+void Raft::persisted(Token token) {
     durability_.complete(token);
     observe(ObservationKind::persisted).token = token;
     if (auto* candidate = std::get_if<Candidate>(&role_)) {

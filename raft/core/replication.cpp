@@ -120,7 +120,7 @@ bool Raft::hears_from_quorum(const Leader& leading) const {
 // why a new leader appends a no-op at once.
 //
 // The leader, too, counts its own copy only after that copy is durable.
-void Raft::advance_commit_index(const Leader& leading) {
+[[gnu::noinline]] void Raft::advance_commit_index(const Leader& leading) {
     const Index replicated = configuration().reached([&](NodeId voter) {
         return voter == settings_.self ? durability_.log() : leading.followers[voter.value].match();
     });

@@ -51,8 +51,10 @@ void Effects::clear() {
     reads.clear();
     committed = {};
     durable = {};
-    deadline = election_due = LocalTime::never();
-    wants_snapshot = halted = false;
+    deadline = LocalTime::never();
+    election_due = LocalTime::never();
+    wants_snapshot = false;
+    halted = false;
     if (std::exchange(has_rare_, false)) rare_.clear();
 }
 
