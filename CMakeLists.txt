@@ -103,6 +103,7 @@ endif()
 
 add_subdirectory(tools/server)
 add_subdirectory(tools/cmake/install)
+add_subdirectory(tools/cmake/guided)
 if(WHITEWATER_BENCHMARKS)
   add_subdirectory(tests/benchmarks)
 endif()

@@ -1,8 +1,8 @@
 # How much our own release build optimizes each group of sources (units.cmake). Only the simulation
 # needs to be fast.
 #
-# Optimizing again at link time would make runs about 7% faster. But it would add an eighth to the
-# demo's build, and half a minute to each build after a change.
+# A profile and optimization at link time take minutes after each change, so only the released
+# packages have them (guided/).
 
 # Each event passes through these groups, and each operation of a history. Without a profile, GCC
 # inlines the wrong calls there. So the functions that most events reach are `gnu::flatten`, which
@@ -46,6 +46,9 @@ function(whitewater_optimization_of group options)
   set(${options} ${chosen} -DFMT_CONSTEVAL= PARENT_SCOPE)
 endfunction()
 
+set(whitewater_layers_of_programs
+  base sim trace raft kv linearizability histories language scenarios search tools)
+
 # Puts the units on a program's link line in the order of their optimization.
 #
 # Each unit has its own copy of the inline functions that it calls, and the linker keeps the first
@@ -55,7 +58,7 @@ function(whitewater_link_fastest_first program)
   if(NOT whitewater_optimizes_by_group)
     return()
   endif()
-  foreach(layer base sim trace raft kv linearizability histories language scenarios search tools)
+  foreach(layer ${whitewater_layers_of_programs})
     list(APPEND objects $<TARGET_OBJECTS:whitewater_${layer}>)
   endforeach()
   list(JOIN whitewater_hot_groups "|" hot)

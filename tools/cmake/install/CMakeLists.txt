@@ -111,16 +111,20 @@ install(FILES ${doc}/whitewater.1.gz DESTINATION share/man/man1 COMPONENT data)
 find_library(STATIC_DEFLATE libdeflate.a)
 find_library(STATIC_PROGRAM_OPTIONS libboost_program_options.a)
 if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  add_executable(whitewater_portable EXCLUDE_FROM_ALL fmt_functions.cpp first_exception.cpp)
-  target_compile_options(whitewater_portable PRIVATE -fkeep-inline-functions -ffunction-sections
+  add_library(whitewater_portability INTERFACE)
+  target_sources(whitewater_portability INTERFACE fmt_functions.cpp first_exception.cpp)
+  target_compile_options(whitewater_portability INTERFACE
+    -fkeep-inline-functions -ffunction-sections
     -Wno-ignored-optimization-argument)  # clang-tidy lacks the first
-  target_link_libraries(whitewater_portable PRIVATE
-    whitewater_main whitewater::planted_bugs whitewater::tools)
-  whitewater_link_fastest_first(whitewater_portable)
   # The linker reads these before the shared libraries, which nothing needs then.
-  target_link_options(whitewater_portable PRIVATE -static-libstdc++ -static-libgcc
+  target_link_options(whitewater_portability INTERFACE -static-libstdc++ -static-libgcc
     LINKER:--as-needed,--gc-sections
     LINKER:--whole-archive,${STATIC_DEFLATE},${STATIC_PROGRAM_OPTIONS},--no-whole-archive)
+
+  add_executable(whitewater_portable EXCLUDE_FROM_ALL)
+  target_link_libraries(whitewater_portable PRIVATE
+    whitewater_portability whitewater_main whitewater::planted_bugs whitewater::tools)
+  whitewater_link_fastest_first(whitewater_portable)
   install(PROGRAMS $<TARGET_FILE:whitewater_portable> RENAME whitewater
     DESTINATION bin COMPONENT portable EXCLUDE_FROM_ALL)
 endif()
