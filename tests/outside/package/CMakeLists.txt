@@ -36,7 +36,10 @@ set_tests_properties(outside/program outside/recipe outside/headers
   PROPERTIES FIXTURES_REQUIRED outside ENVIRONMENT "${compiler}")
 
 if(PROJECT_BINARY_DIR STREQUAL ${PROJECT_SOURCE_DIR}/build/release AND TARGET whitewater-server)
-  whitewater_script(outside/packages outside TIER ci COMMAND ${here}/try_packages)
+  whitewater_script(outside/packages outside TIER ci COMMAND ${here}/try_packages --quick
+    PROPERTIES RESOURCE_LOCK packages)
+  whitewater_script(outside/released_packages outside TIER all COMMAND ${here}/try_packages
+    PROPERTIES RESOURCE_LOCK packages PROCESSORS 2)
 else()
   whitewater_skipped(outside/packages outside
     "tools/package needs the preset release and the libraries of the real server")

@@ -33,7 +33,7 @@ DEMO = r"\./tools/demo"
 STAND_INS = {
     DEMO: (BUILD, "manual/clean_clone runs it"),
     r"\./tools/test( --ci)?": ("true", "it runs this test"),
-    r"\./tools/package": ("true", "outside/packages runs it"),
+    r"\./tools/package": ("true", "outside/released_packages runs it"),
     r"(sudo )?apt(-get)? install \S*/whitewater_\*_amd64\.deb[\w -]*":
         ("true", "outside/packages unpacks the package, and uses it"),
     r"sudo apt install libgtest-dev librapidcheck-dev": ("true", "tools/setup installs them"),
