@@ -43,6 +43,11 @@ FORMATS: dict[str, Callable[[int], str]] = {
     "operations": history('{"client":%(p)d,"op":"%(f)s","key":"x","value":%(v)d,'
                           '"start":%(t)d,"end":%(end)d}'),
     "csv": history("%(p)d,%(f)s,x,%(v)d,%(t)d,%(end)d"),
+    "csv, two spellings": lambda i: (f'0,write,x,"[{i}, True]",{4 * i},{4 * i + 1}\n'
+                                     f'1,write,y,"[{i},true]",{4 * i},{4 * i + 1}\n'
+                                     f'2,read,x,"[{i}, True]",{4 * i + 2},{4 * i + 3}\n'),
+    "csv, unknown outcomes": lambda i: (f"{i + 2},write,x,{i},{4 * i},\n"
+                                        f"1,read,x,{i},{4 * i + 2},{4 * i + 3}\n"),
     "logfmt": log(lambda event: " ".join(f"{name}={value}" for name, value in event.items())),
     "log, wrapped": log(lambda event: json.dumps({"log": json.dumps(event)}), group=1),
     "etcd's log": lambda i: "".join(f"a{i % 3} became {role} at term {i + 1}\n"
@@ -57,5 +62,5 @@ FORMATS: dict[str, Callable[[int], str]] = {
 
 def write_file(path: str, name: str, rounds: int) -> None:
     with open(path, "w") as file:
-        file.write("client,op,key,value,start,end\n" if name == "csv" else "")
+        file.write("client,op,key,value,start,end\n" if name.startswith("csv") else "")
         file.writelines(map(FORMATS[name], range(rounds)))
