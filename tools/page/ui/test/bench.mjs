@@ -52,12 +52,24 @@ const near = await scrub(Array.from({ length: 300 }, (_, i) => Math.min(events, 
 const far = await scrub(Array.from({ length: 300 }, () => 1 + (draw.next().value % events)));
 await page.evaluate(() => window.whitewater.app.model.set({ from: 0, to: 1e12 }));
 const whole = await scrub(Array.from({ length: 300 }, () => 1 + (draw.next().value % events)));
-const find = await page.evaluate(() => {
-  const begin = performance.now();
-  window.whitewater.app.model.set({ query: 'node=2 kind=drop term>=2', panel: 'table' });
-  window.whitewater.app.model.flush();
-  return performance.now() - begin;
-});
+
+// Returns the CPU time of searches that each run to the end.
+const search = async (queries) => {
+  const before = await cpuTime();
+  await page.evaluate((list) => list.forEach((query) => {
+    const { model } = window.whitewater.app;
+    model.set({ query, panel: 'table' });
+    model.search.advance(Infinity);
+    model.flush();
+  }), queries);
+  return await cpuTime() - before;
+};
+const searches = {
+  'search by fields': await search(['node=2 kind=drop term>=2']),
+  'first search for a word': await search(['leader']),
+  'search for two other words': await search(['append rejects']),
+  'eight searches while a word is typed': await search(Array.from('snapshot', (_, i) => 'snapshot'.slice(0, i + 1))),
+};
 
 await client.send('HeapProfiler.collectGarbage');
 // The size of the heap would leave out the module's memory.
@@ -74,6 +86,6 @@ for (const [name, values] of [['scrub nearby', near], ['scrub anywhere', far], [
   line(`${name}, median / 95th percentile`, `${percentile(values.times, 0.5).toFixed(1)} / ${percentile(values.times, 0.95).toFixed(1)} ms`, 'aim: 16 ms');
   line('  CPU time, mean', `${values.cpuTime.toFixed(1)} ms`, '');
 }
-line('search of the whole run', `${find.toFixed(0)} ms`, '');
+for (const [name, time] of Object.entries(searches)) line(name, `${time.toFixed(0)} ms`, 'CPU time');
 line('private memory of the tab', `${(memory / 1e6).toFixed(0)} MB`, '');
 await chrome.close();

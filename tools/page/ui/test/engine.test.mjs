@@ -122,6 +122,21 @@ test('a query finds the matching events, or says what is wrong with it', async (
   assert.match(parseQuery(run, 'node=9').problem, /no node 9/);
 });
 
+test('searches describe an event only once, and only if it meets their comparisons', async () => {
+  const run = new Run(await readTrace(runs[2].bytes));
+  const all = Array.from({ length: run.last }, (_, i) => i + 1);
+  const { words, events } = run.trace;
+  const described = [];
+  run.trace.words = (seq) => described.push(seq) && words(seq);
+  const found = (text) => all.filter(parseQuery(run, text).test);
+
+  found('leader node=2');
+  assert.deepEqual(described, all.filter((seq) => events.node[seq] === 2));
+  for (const word of ['le', 'LEADER', 'entries'])
+    assert.deepEqual(found(word), all.filter((seq) => new RegExp(word, 'i').test(words(seq))));
+  assert.equal(described.length, run.last);
+});
+
 test('landmarks have the right kinds of events', async () => {
   const run = new Run(await readTrace(runs[2].bytes));
   const { lists } = new Landmarks(run);

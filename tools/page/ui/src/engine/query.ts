@@ -1,5 +1,6 @@
 // Parses the search box: `node=2 kind=drop term>=7 stranded` finds events that meet all conditions.
 import { addressOf, nameOf } from './names.js';
+import { oncePer } from './once.js';
 import type { Run } from './run.js';
 import type { Seq } from './trace.js';
 
@@ -28,6 +29,7 @@ export function parseQuery(run: Run, text: string): Query {
     const term = /^([a-z]+)(=|!=|<=|>=|<|>)(.+)$/.exec(word);
     const made = term ? comparison(run, term[1], term[2], term[3]) : contains(run, word);
     if (typeof made === 'string') problem ||= made;
+    else if (term) tests.unshift(made); // so that fewer events need their words
     else tests.push(made);
   }
   return { test: (seq) => tests.every((test) => test(seq)), problem, isEmpty: tests.length === 0 };
@@ -72,8 +74,24 @@ function contains(run: Run, word: string): Test {
     const { node, peer } = run.trace.events;
     return (seq) => nameOf(node[seq]) === wanted || nameOf(peer[seq]) === wanted;
   }
-  return (seq: Seq) => run.trace.words(seq).some((text) => text.toLowerCase().includes(wanted));
+  const textOf = searchedTexts(run);
+  return (seq) => textOf(seq).includes(wanted);
 }
+
+// Returns the words of an event in lowercase. Describing it takes far longer than searching it, and
+// each typed letter starts a new search, so the texts are kept while there is room.
+const searchedTexts = oncePer((run: Run) => {
+  const kept = new Array<string | undefined>(run.last + 1);
+  let room = 32_000_000; // characters, which is enough for half a million events
+  return (seq: Seq): string => {
+    const known = kept[seq];
+    if (known !== undefined) return known;
+    const text = run.trace.words(seq).join('\n').toLowerCase();
+    room -= text.length;
+    if (room >= 0) kept[seq] = text;
+    return text;
+  };
+});
 
 // Accepts 1.5s, 200ms, 30us, or plain microseconds.
 function microseconds(text: string): number {
