@@ -13,7 +13,7 @@
 
 namespace whitewater::tools {
 
-using linearizability::ProbeTable;
+using linearizability::CompactProbeTable;
 using sim::Kind;
 using sim::Record;
 using sim::Trace;
@@ -35,7 +35,7 @@ struct EventPair {
 // events, sorted by time, so that causes come before their effects.
 std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const EventNames& names_a,
                                      const EventNames& names_b) {
-    ProbeTable b_by_name;
+    CompactProbeTable b_by_name;
     b_by_name.reserve(b.records.size());
     for (std::uint32_t i = 0; i < b.records.size(); ++i) b_by_name.insert(names_b.names[i], i);
     std::vector<bool> is_paired(b.records.size(), false);
@@ -44,10 +44,10 @@ std::vector<EventPair> paired_events(const Trace& a, const Trace& b, const Event
     for (const Record& record : a.records) {
         // Events count from 1, and 0 means that a run lacks the event.
         EventPair pair{record.time, static_cast<std::uint32_t>(record.seq), 0};
-        // The hash is the whole name, so the table has nothing else to compare.
+        const std::uint64_t name = names_a.names[record.seq - 1];
         const std::uint32_t index_in_b =
-            b_by_name.find(names_a.names[record.seq - 1], [](std::uint32_t) { return true; });
-        if (index_in_b != ProbeTable::absent && !is_paired[index_in_b]) {
+            b_by_name.find(name, [&](std::uint32_t i) { return names_b.names[i] == name; });
+        if (index_in_b != CompactProbeTable::absent && !is_paired[index_in_b]) {
             const Record& partner = b.records[index_in_b];
             is_paired[index_in_b] = true;
             pair.b = index_in_b + 1;
@@ -316,19 +316,25 @@ KindIdentity identity_of_kind(std::string_view kind, std::size_t number) {
 // Numbers the events that would otherwise have the same name.
 class Counts {
   public:
-    explicit Counts(std::size_t events) { place_.reserve(events); }
+    explicit Counts(std::size_t events) {
+        places_.reserve(events);
+        counts_.reserve(events);
+    }
+
+    void prefetch(std::uint64_t name) const { places_.prefetch(name); }
 
     std::uint64_t next(std::uint64_t name) {
-        const std::uint32_t at = place_.find(name, [](std::uint32_t) { return true; });
-        if (at != linearizability::ProbeTable::absent) return counts_[at]++;
-        place_.insert(name, static_cast<std::uint32_t>(counts_.size()));
-        counts_.push_back(1);
+        const std::uint32_t place =
+            places_.find(name, [&](std::uint32_t i) { return counts_[i].first == name; });
+        if (place != CompactProbeTable::absent) return counts_[place].second++;
+        places_.insert(name, static_cast<std::uint32_t>(counts_.size()));
+        counts_.emplace_back(name, 1);
         return 0;
     }
 
   private:
-    linearizability::ProbeTable place_;
-    std::vector<std::uint32_t> counts_;
+    CompactProbeTable places_;
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> counts_;  // each with its name
 };
 
 class EventNamer {
@@ -350,8 +356,9 @@ class EventNamer {
         for (const Record& record : trace_.records) {
             const std::string_view text = trace_.text_of(record.seq);
             const std::uint64_t name = name_of_event(record, text);
-            result_.names.push_back(combine(name, counts_.next(name)));
+            counts_.prefetch(name);  // the table of a long trace exceeds the caches
             result_.contents.push_back(content_of(record, text));
+            result_.names.push_back(combine(name, counts_.next(name)));
         }
         return std::move(result_);
     }
