@@ -149,12 +149,6 @@ void Cluster::step(const sim::Horizon& horizon) {
 
 // -- Reports of servers ---------------------------------------------------------------------------
 
-void Cluster::note_commit(raft::Index index) {
-    if (!leases_.empty()) report_moved_leases();
-    if (connections_ && (commit_times_.empty() || commit_times_.back().first < index))
-        commit_times_.emplace_back(index, world_.now());
-}
-
 bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
     return said.kind == raft::ObservationKind::role_changed && said.node == last_elected_ &&
            elected_at_ == world_.now() && view(said.node).role == raft::Role::leader;
@@ -179,8 +173,11 @@ bool Cluster::ends_brief_leadership(const raft::Observation& said) const {
 }
 
 [[gnu::noinline]] void Cluster::look_before(const raft::Observation& said) {
-    if (said.kind == raft::ObservationKind::commit_advanced) note_commit(said.entry.index);
     if (look_at_brief_leader_ && ends_brief_leadership(said)) look_at_brief_leader_();
+    if (said.kind != raft::ObservationKind::commit_advanced) return;
+    if (!leases_.empty()) report_moved_leases();
+    if (connections_ && (commit_times_.empty() || commit_times_.back().first < said.entry.index))
+        commit_times_.emplace_back(said.entry.index, world_.now());
 }
 
 [[gnu::noinline]] void Cluster::follow_with_facts(const raft::Observation& said) {

@@ -240,7 +240,6 @@ class Cluster final : public ReplicaListener, public ClientListener {
     void report_lease(NodeId node, Time end);
     void report_moved_leases();
     bool has_settled() const;
-    void note_commit(raft::Index index);
     bool ends_brief_leadership(const raft::Observation& said) const;
     void look_before(const raft::Observation& said);
     void follow_with_facts(const raft::Observation& said);

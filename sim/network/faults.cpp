@@ -86,10 +86,9 @@ bool Network::ActiveFault::is_released(std::uint8_t kind, NodeId from, NodeId to
     });
 }
 
-bool Network::ActiveFault::is_hold() const {
+const MessageRule* Network::ActiveFault::rule() const {
     const auto* on = std::get_if<OnLinks>(&fault);
-    const auto* rule = on == nullptr ? nullptr : std::get_if<MessageRule>(&on->fault);
-    return rule != nullptr && rule->effect == MessageRule::Effect::hold;
+    return on == nullptr ? nullptr : std::get_if<MessageRule>(&on->fault);
 }
 
 bool Network::ActiveFault::is_void() const {
@@ -164,7 +163,7 @@ Network::Change Network::impose(const Fault& fault, std::uint64_t ordinal) {
     auto active = std::make_unique<ActiveFault>();
     active->ordinal = ordinal;
     active->fault = fault;
-    active->text_hash = hash_text(to_text(fault, message_kinds_));
+    if (active->rule() != nullptr) active->text_hash = hash_text(to_text(fault, message_kinds_));
     add_blocked(*active);
     active_faults_.push_back(std::move(active));
     return change;
@@ -180,7 +179,8 @@ Network::Change Network::end(std::uint64_t ordinal) {
 Network::Change Network::release(const Release& release) {
     Change change;
     for (const auto& active : active_faults_) {
-        if (!active->is_hold()) continue;
+        if (active->rule() == nullptr || active->rule()->effect != MessageRule::Effect::hold)
+            continue;
         active->released.push_back(release);
         change.had_effect =
             change.had_effect || overlaps(release, std::get<OnLinks>(active->fault));

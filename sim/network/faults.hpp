@@ -15,7 +15,7 @@ namespace whitewater::sim {
 struct Network::ActiveFault {
     std::uint64_t ordinal = 0;
     Fault fault;
-    std::uint64_t text_hash = 0;
+    std::uint64_t text_hash = 0;    // keys the draws of a rule
     NodeSet healed;                 // the fault no longer touches their links
     std::vector<Release> released;  // messages that a hold no longer keeps
     std::uint64_t matched = 0;      // see Network::matched()
@@ -28,8 +28,8 @@ struct Network::ActiveFault {
     // Returns true if `on`, which is this fault, acts on the message. Counts it for `nth`.
     bool acts_on(const OnLinks& on, const MessageInTransit& message);
     bool is_released(std::uint8_t kind, NodeId from, NodeId to) const;
-    bool is_void() const;  // no link is left that it could act on
-    bool is_hold() const;
+    bool is_void() const;             // no link is left that it could act on
+    const MessageRule* rule() const;  // null if it is none
 };
 
 // A message that is being sent, and what faults do to it.
