@@ -139,7 +139,7 @@ void StepRunner::execute(const FaultStep& fault, const Step& step) {
                            cluster_.world().now() + recovery_bound(scenario_.setup)};
     if (!problem.has_value()) return;
     fail(Verdict::expectation, step, "selector", problem->sentence + hint_for(fault));
-    if (problem->at.line != 0) failure_->where = problem->at;
+    if (problem->at.line == step.at.line) failure_->where = problem->at;
 }
 
 void StepRunner::execute(const Administration& request, const Step& step) {

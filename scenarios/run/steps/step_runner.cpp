@@ -394,8 +394,8 @@ std::string StepRunner::what_is_running() const {
 void StepRunner::fail(const Step& step, const Unmatched& unmatched) {
     if (fails_silently(step)) return;
     fail(Verdict::expectation, step, "selector", unmatched.sentence + active_faults_.clause());
-    // A selector that a program has built has no place of its own.
-    if (unmatched.at.line != 0) failure_->where = unmatched.at;
+    // A selector that a program has built or copied has no place in this line.
+    if (unmatched.at.line == step.at.line) failure_->where = unmatched.at;
 }
 
 }  // namespace whitewater::scenarios
