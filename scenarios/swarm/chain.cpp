@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "scenarios/language/applicability.hpp"
+#include "scenarios/language/print/lines.hpp"
 #include "scenarios/run/setup/cluster_settings.hpp"
 #include "scenarios/swarm/shares.hpp"
 
@@ -135,7 +136,7 @@ NodeId Chain::next_client() {
 // Draws a chain: a small cluster, the kinds of operations and freezes that it uses, and a number of
 // rounds. Each round has one operation, and perhaps a freeze before it and a read after it. The
 // freezes outlast several rounds, so old messages and saves overlap with new operations.
-Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+Script script_of_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
     const auto leadership = draws["leadership"].any_of({Leadership::contested, Leadership::steady});
     Setup setup = setup_for_chain(draws["setup"], swarm, leadership);
     setup.seed = seed;
@@ -170,7 +171,13 @@ Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed
             chain.get(chain.server(percent_via_leader));
         script.wait_up_to(chain.pace * 2);
     }
-    return game_of(std::move(script));
+    return script;
+}
+
+Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed) {
+    Scenario chain = game_of(script_of_chain(draws, swarm, seed));
+    lay_out(chain);
+    return chain;
 }
 
 // Draws the cluster of a chain and its times. All other settings come from random_setup().

@@ -70,6 +70,8 @@ enum class Leadership : std::uint8_t {
 
 // Returns a chain with all that the swarm's Raft supports. REQUIRES: the base has no steps.
 Scenario random_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
+// Returns the steps of that chain, for a caller that may add others.
+Script script_of_chain(const Draws& draws, const Swarm& swarm, std::uint64_t seed);
 
 // Returns a small cluster whose election timeout is only a few round trips.
 Setup setup_for_chain(const Draws& draws, const Swarm& swarm, Leadership leadership);

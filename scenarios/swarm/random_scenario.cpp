@@ -341,7 +341,7 @@ Result<Scenario> draw(std::uint64_t seed, const Swarm& swarm) {
     // Two versions may disagree about any kind of message or record, and a chain has most kinds.
     if (swarm.has_upgrades) percent_chains = 70;
     if (draws["is chain"].in_percent(percent_chains))
-        return random_chain(draws["chain"], swarm, seed);
+        return game_of(script_of_chain(draws["chain"], swarm, seed));
     if (std::optional<Scenario> game = game_against_own_code(draws, swarm, seed))
         return std::move(*game);
     // All other games choose their leaders.
