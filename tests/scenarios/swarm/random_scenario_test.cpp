@@ -69,7 +69,10 @@ TEST(Swarm, DrawsScenariosThatTheirTextRepeats) {
 }
 
 TEST(Swarm, GivesTheSameRunAsItsText) {
-    for (std::uint64_t seed = 1; seed <= testing::scaled(200); ++seed) {
+    // In the first two, a step fails that had another line in its opening.
+    std::vector<std::uint64_t> seeds{861, 1'314};
+    for (std::uint64_t seed = 1; seed <= testing::scaled(200); ++seed) seeds.push_back(seed);
+    for (const std::uint64_t seed : seeds) {
         const Scenario drawn = random_scenario(seed);
         const RunResult result = run_here(drawn, {});
         const RunResult of_text = run_here(parse(print(drawn), "text").value(), {});
