@@ -253,12 +253,11 @@ struct FaultRow {
         repairs,     // it ends other faults
         is_manual,   // like is_instant, but chaos has no such clause
     };
-    // The swarm adds this chaos clause to one of `rarity` phases. `key` names its random draws.
-    // scenarios/swarm/random_steps.cpp fills in the braces.
+    // The swarm adds the fault to one of `rarity` phases of chaos. `key` names its random draws.
+    // scenarios/swarm/random_steps.cpp draws its victims and its amount.
     struct Swarm {
         std::string_view key{};
         std::uint64_t rarity = 0;  // 0: never
-        std::string_view clause{};
     };
     // The result of a run in which the fault was injected, but met nothing. A step that can't
     // change anything, such as `slow n1 -> n2 by 0s`, makes the run vacuous whatever its row says.
@@ -300,36 +299,36 @@ inline constexpr auto fault_rows = [] {
     return std::to_array<FaultRow>({
         {"other", {}, "", "", is_instant},
         {"partition", {}, "partition", "", awaits_io, no_message,
-         {"partition", 4, "partition any"}, warning},
+         {"partition", 4}, warning},
         {"heal", {}, "heal", "", repairs, "no fault of the network was there to end"},
         {"release", {}, "release", "", repairs, "no fault was holding these messages"},
         {"cut", Cut{}, "cut", "", awaits_io, no_message,
-         {"cut", 6, "cut 1..3 links"}, warning},
+         {"cut", 6}, warning},
         {"slow", Slow{}, "slow", "", awaits_io, no_message,
-         {"slow", 5, "slow 1..{size} links by {time}"}, warning},
+         {"slow", 5}, warning},
         {"drop", MessageRule{drop}, "drop", "", awaits_io, no_message,
-         {"drop", 5, "drop {messages}"}},
+         {"drop", 5}},
         {"hold", MessageRule{hold}, "hold", "", awaits_io, no_message,
-         {"hold", 4, "hold {messages}"}},
+         {"hold", 4}},
         {"duplicate", MessageRule{duplicate}, "duplicate", "", awaits_io, no_message,
-         {"duplicate", 6, "duplicate {messages}"}},
+         {"duplicate", 6}},
         {"damage", MessageRule{damage}, "damage", "", awaits_io, no_message,
-         {"damage", 12, "damage {messages}"}},
+         {"damage", 12}},
         {"delay", MessageRule{delay}, "delay", "", awaits_io, no_message,
-         {"delay", 10, "delay {messages} by {time}"}},
+         {"delay", 10}},
 
-        {"crash", Crash{}, "crash", "", lasts, "", {"crash", 3, "crash {nodes}"}},
+        {"crash", Crash{}, "crash", "", lasts, "", {"crash", 3}},
         {"crash_at", Crash{.at = CrashAt{}}, "crash", "", acts_once},
         {"restart", Restart{}, "restart", "", repairs},
         {"pause", Pause{}, "pause", "", awaits_io, "no message, timer, or sync had to wait",
-         {"pause", 8, "pause {nodes}"}, warning},
+         {"pause", 8}, warning},
         {"resume", Resume{}, "resume", "", repairs},
-        {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40, "wipe 1 nodes"}},
+        {"wipe", Wipe{}, "wipe", "", loses_disk, "", {"wipe", 40}},
 
         {"disk_slow", DiskSlow{}, "disk", "slow by", awaits_io, "no sync happened",
-         {"slow disk", 5, "disk {nodes} slow by {time}"}},
+         {"slow disk", 5}},
         {"sync_fails", DiskFails{sync}, "disk", "fails sync", awaits_io, "no sync happened",
-         {"disk error", 8, "disk {nodes} {error}"}},
+         {"disk error", 8}},
         {"write_fails", DiskFails{write}, "disk", "fails write", awaits_io, "no write happened"},
         {"sync_fails_once", DiskFails{sync, once}, "disk", "fails sync once", acts_once,
          "no sync happened"},
@@ -338,26 +337,26 @@ inline constexpr auto fault_rows = [] {
         {"disk_full", DiskFull{}, "disk", "full", awaits_io, "no file had to grow"},
         {"meta_rots", DiskRots{meta}, "disk", "rots meta", is_instant,
          "the disk didn't have two copies of the term and vote",
-         {"rot in meta", 10, "disk rots meta"}, depends_on_raft},
+         {"rot in meta", 10}, depends_on_raft},
         {"log_rots", DiskRots{log}, "disk", "rots log", loses_disk,
          "the log had no record that a later one calls durable",
-         {"rot in log", 16, "disk rots log"}, depends_on_raft},
+         {"rot in log", 16}, depends_on_raft},
         {"snapshot_rots", DiskRots{snapshot}, "disk", "rots snapshot", loses_disk,
          "no durable snapshot had replaced a part of the log", {}, depends_on_raft},
         {"disk_mends", DiskMends{}, "disk", "mends", repairs, "there was nothing to repair"},
 
         {"clock_step", ClockStep{}, "clock", "", lasts, no_clock,
-         {"jump", 6, "clock {nodes} offset -{jump}..{jump}"}, warning},
+         {"jump", 6}, warning},
         {"clock_drift", ClockDrift{}, "clock", "drift", lasts, no_clock,
-         {"drift", 16, "clock drift -50%..50%"}, warning},
+         {"drift", 16}, warning},
         {"clock_freezes", ClockFreeze{}, "clock", "freezes", lasts, no_clock,
-         {"freeze", 12, "clock freezes"}, warning},
+         {"freeze", 12}, warning},
         {"clock_mends", ClockMends{}, "clock", "mends", repairs, "there was nothing to repair", {},
          warning},
         {"backup", DiskBackup{}, "backup", "", is_manual},
         {"restore", DiskRestore{}, "restore", "", is_manual},
         {"apply_slow", ApplySlow{}, "apply", "slow by", awaits_io,
-         "no entry had to wait", {"slow apply", 3, "apply {nodes} slow by {time}"}, warning},
+         "no entry had to wait", {"slow apply", 3}, warning},
         {"apply_mends", ApplyMends{}, "apply", "mends", repairs,
          "there was nothing to repair"},
         {"kill", Crash{CrashStyle::killed}, "kill", "", lasts},
