@@ -128,16 +128,21 @@ std::vector<RunList> later_failures_of(const std::vector<RunList>& groups) {
 }
 
 // Sorts the runs by the ID of their earliest finding, and divides each such set into causes. The
-// groups of the most frequent ID come first.
+// set with the best run is shrunk first, but the groups of the most frequent ID come first.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink) {
     std::map<std::string, RunList> by_symptom;
     for (const FailedRun* run : runs) by_symptom[beginning_of_pattern(run->pattern)].push_back(run);
-    std::multimap<std::uint64_t, RunList, std::greater<>> by_size;
-    for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), alike);
+    std::map<std::string, std::vector<CauseGroup>> groups_of;
+    for (const FailedRun* run : runs) {
+        const auto& [symptom, alike] = *by_symptom.find(beginning_of_pattern(run->pattern));
+        if (run == alike.front()) groups_of[symptom] = split(alike, shrink);
+    }
+    std::multimap<std::uint64_t, std::string, std::greater<>> by_size;
+    for (const auto& [symptom, alike] : by_symptom) by_size.emplace(count_of(alike), symptom);
 
     std::vector<CauseGroup> groups;
-    for (const auto& [size, alike] : by_size)
-        for (CauseGroup& group : split(alike, shrink)) {
+    for (const auto& [size, symptom] : by_size)
+        for (CauseGroup& group : groups_of.at(symptom)) {
             describe(group);
             groups.push_back(std::move(group));
         }

@@ -74,7 +74,7 @@ using ShrunkIngredients = std::function<std::optional<Ingredients>(const FailedR
 std::vector<RunList> later_failures_of(const std::vector<RunList>& groups);
 
 // Returns one group for each cause, those with the most frequent finding ID first. Examples are
-// taken from the front of `runs`, so put the best ones there, and later failures last.
+// taken and shrunk from the front of `runs`, so put the best ones there, and later failures last.
 std::vector<CauseGroup> group_by_cause(const RunList& runs, const ShrunkIngredients& shrink);
 
 }  // namespace whitewater::scenarios

@@ -54,16 +54,16 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
 
-    ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::meanwhile);
+    ResumableSearch search(runs, folder, pipeline, ResumableSearch::Shrinking::each_id);
     const programs::WorkerTask task =
         options.has_coverage ? with_coverage(runs, folder.counters_folder()) : runs.task();
     if (const auto code = search.run(task)) return *code;
     const std::string resume_command =
         "whitewater explore --resume " + shell_word(folder.path()) + options.raft_option;
-    if (pipeline.store().unshrunk() > 0 && !options.is_interrupted())
-        print_err(
-            "time ran out before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
-            pipeline.store().unshrunk(), resume_command);
+    if (pipeline.store().unshrunk() > 0 && search.is_complete())
+        print_err("{} before {} of the failures could be shrunk; to shrink them, run\n  {}\n",
+                  options.is_interrupted() ? "interrupted" : "time ran out",
+                  pipeline.store().unshrunk(), resume_command);
     if (!search.is_complete())
         summary.note_early_end(options.is_interrupted() ? Verdict::interrupted : Verdict::undecided,
                                "continue with --resume");

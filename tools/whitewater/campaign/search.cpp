@@ -12,21 +12,18 @@ namespace {
 constexpr Duration log_interval = seconds(30);
 constexpr Duration page_interval = seconds(5);
 
-// After this time, each new failure gets its report at once, because people look at a long search
-// while it runs. A short one writes only the reports that its summary names.
-constexpr Duration delay_before_reports = seconds(60);
-
-// A failure of a program takes many seconds to shrink. hashicorp/raft fails in several lesser ways
-// before it first loses a write, and shrinking those would use up the default minute. So a campaign
-// with a limit of time first searches for this long, and then shrinks the gravest failure first.
+// Shrinking a failure takes as long as thousands of runs, and a library often fails in several
+// lesser ways before it first loses a write. So a search only announces its failures at first, and
+// leaves the rest for its end. But people look at a long search while it runs, and may never let it
+// end. After this time, it therefore pauses to report and shrink each failure.
 constexpr Duration head_start_of_search = seconds(60);
 // How long after the time of --for a shrink may still begin.
 constexpr Duration shrink_grace_period = seconds(20);
 
 }  // namespace
 
-// Counts the runs that the folder has logged, finishes their failures, and then executes the rest
-// of the plan. So a resumed search ends like one that never stopped. The workers get positions in
+// Counts the runs that the folder has logged, saves their failures, and then executes the rest of
+// the plan. So a resumed search ends like one that never stopped. The workers get positions in
 // the plan in place of seeds. Returns an exit code only if the folder can't be read.
 std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observer observe) {
     observe_ = std::move(observe);
@@ -36,7 +33,7 @@ std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observ
     folder_.begin(plan_);
     at_start_ = progress_ = earlier.value();
     pipeline_.save_and_announce(nullptr);
-    shrink_while([this] { return !options_.is_interrupted(); });
+    if (is_complete()) shrink_while([this] { return !options_.is_interrupted(); });
     watch_ = {};  // finishing the earlier failures doesn't count toward the time of --for
     if (is_complete() || options_.is_interrupted()) return std::nullopt;
 
@@ -55,22 +52,19 @@ std::optional<int> ResumableSearch::run(const programs::WorkerTask& task, Observ
     request.is_listed_bug = [this](const scenarios::FailedRun& failed) {
         return pipeline_.classifier().listed_bugs().fits(failed.pattern);
     };
-    if (shrinking_ == Shrinking::afterwards) request.slow_run_after = std::chrono::minutes(1);
+    if (shrinking_ == Shrinking::none) request.slow_run_after = std::chrono::minutes(1);
     run_campaign(request, options_, pipeline_.summary().times());
     shrink_while([this] { return has_time_to_shrink(); });
     pipeline_.line().clear();
     return std::nullopt;
 }
 
-// Returns true if shrinking has to wait for `head_start_of_search`.
-bool ResumableSearch::searches_first() const {
-    return plan_.lasting && options_.persistent_workers != nullptr && !plan_.ends_at_failure;
-}
-
+// Only the failures of a program take so long to shrink that --for has to limit their number.
 bool ResumableSearch::has_time_to_shrink() const {
     if (options_.is_interrupted()) return false;
-    return !searches_first() ||
-           at_start_.elapsed + watch_.elapsed() <= *plan_.lasting + shrink_grace_period;
+    if (!plan_.lasting || options_.persistent_workers == nullptr || plan_.ends_at_failure)
+        return true;
+    return elapsed() <= *plan_.lasting + shrink_grace_period;
 }
 
 void ResumableSearch::count(RunRecord& record) {
@@ -79,13 +73,13 @@ void ResumableSearch::count(RunRecord& record) {
     pipeline_.count(record);
 }
 
-// Counts and logs the result of a run, and saves and shrinks its new failures. An interrupted run
-// isn't logged, so --resume repeats it. Returns false if the search ends here.
+// Counts and logs the result of a run, and saves its new failures. An interrupted run isn't
+// logged, so --resume repeats it. Returns false if the search ends here.
 bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     if (was_interrupted(answer.result)) return false;
     RunRecord record = runs_.record_of(run, answer);
     if (runs_.counts_situations) record.situations = answer.situations;
-    if (plan_.lasting) record.elapsed = at_start_.elapsed + watch_.elapsed();
+    if (plan_.lasting) record.elapsed = elapsed();
     count(record);
     // This follows count(), so that the summary includes this run. The flag is logged so that
     // --resume and `merge` know that the search is complete.
@@ -93,15 +87,16 @@ bool ResumableSearch::take(const RunId& run, const ScenarioAnswer& answer) {
     folder_.append(record);
     progress_.add(record, plan_);
     pipeline_.save_and_announce(&answer.result);
-    if (watch_.elapsed() >= delay_before_reports) pipeline_.store().add_reports();
-    if (!searches_first() || watch_.elapsed() >= head_start_of_search)
+    if (elapsed() >= head_start_of_search && !is_complete()) {
+        pipeline_.store().add_reports();
         shrink_while([this] { return has_time_to_shrink(); });
+    }
     show_progress();
     return !is_complete() && !options_.is_interrupted();
 }
 
 void ResumableSearch::shrink_while(const std::function<bool()>& has_time) {
-    while (shrinking_ == Shrinking::meanwhile && pipeline_.store().unshrunk() > 0 && has_time()) {
+    while (shrinking_ == Shrinking::each_id && pipeline_.store().unshrunk() > 0 && has_time()) {
         pipeline_.store().shrink_most_severe();
         pipeline_.write_page();
     }
@@ -119,8 +114,7 @@ void ResumableSearch::show_progress() {
     }
     if (!is_on_terminal_ && passed < last_log_line_ + log_interval) return;
     last_log_line_ = passed;
-    const Duration elapsed = at_start_.elapsed + passed;
-    const double share_of_time = plan_.lasting ? fraction_of(elapsed.us, plan_.lasting->us) : 0;
+    const double share_of_time = plan_.lasting ? fraction_of(elapsed().us, plan_.lasting->us) : 0;
     const double done =
         std::min(std::max(share_of_time, fraction_of(progress_.runs, plan_.size())), 1.0);
     // The speed counts only this process's runs. The added microsecond avoids a division by zero.
@@ -128,7 +122,7 @@ void ResumableSearch::show_progress() {
         "{:.0f} runs/s", 1e6 * fraction_of(progress_.runs - at_start_.runs, passed.us + 1));
     const Summary& summary = pipeline_.summary();
     if (is_on_terminal_)
-        pipeline_.line().show({elapsed, done, progress_.runs, summary.total().failed, speed});
+        pipeline_.line().show({elapsed(), done, progress_.runs, summary.total().failed, speed});
     else
         print_err("{:.0f}%: {}, {}\n", 100 * done, summary.figures(), speed);
 }

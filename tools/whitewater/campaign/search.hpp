@@ -12,9 +12,9 @@ namespace whitewater::tools {
 
 class ResumableSearch {
   public:
-    // When failures are shrunk. `explore` does it during the search. `test` waits, because it
-    // shrinks only one example of each cause.
-    enum class Shrinking : std::uint8_t { meanwhile, afterwards };
+    // Which failures run() shrinks. For `explore`, it is the first with each ID, the gravest first.
+    // `test` leaves it to its summary, which shrinks only one example of each cause.
+    enum class Shrinking : std::uint8_t { each_id, none };
 
     // The arguments must outlive the search.
     // REQUIRES: the folder is locked, and the pipeline's list of scenarios begins with those of
@@ -34,7 +34,7 @@ class ResumableSearch {
     const SituationGrowth& situations() const { return situations_; }
 
   private:
-    bool searches_first() const;
+    Duration elapsed() const { return at_start_.elapsed + watch_.elapsed(); }
     void count(RunRecord& record);
     bool take(const RunId& run, const ScenarioAnswer& answer);
     void shrink_while(const std::function<bool()>& has_time);

@@ -102,12 +102,13 @@ TEST(Explore, ShowsTheHarmOfABrokenRuleAndKeepsEditedScenarios) {
         EXPECT_EQ(contents(each + "/earlier-1.scenario"), "# ");
 }
 
-TEST(Explore, ReportsAFailureAtOnceAndSearchesForItsHarmLast) {
+TEST(Explore, SearchesFirstThenShrinksAndSearchesForHarmLast) {
     const CommandResult result = explore({"--swarm", "--set", "mutation=vote_before_persist",
                                           "--seeds", "1..12", "--out", new_folder()});
     const std::string& log = result.err;
-    EXPECT_LT(log.find("The shrunk scenario:"), log.rfind(" fails: ")) << log;
-    EXPECT_LT(log.rfind(" fails: "), log.find("for harm")) << log;
+    EXPECT_LT(log.find(" fails: "), log.rfind(" fails: ")) << log;
+    EXPECT_LT(log.rfind(" fails: "), log.find("The shrunk scenario:")) << log;
+    EXPECT_LT(log.find("The shrunk scenario:"), log.find("for harm")) << log;
     EXPECT_NE(log.find("for harm"), std::string::npos) << log;
 }
 

@@ -172,6 +172,9 @@ void FailureStore::remove_unlisted(const Digest& digest) {
     if (campaign_.summary.plan().shard.count > 1 && !is_interrupted()) return add_reports();
     std::set<std::string> listed;
     for (const ListedFailure& failure : digest.failures) listed.insert(failure.folder);
+    // An interrupted `explore` has yet to shrink these.
+    if (options_.has_fixed_folder_names)
+        for (const auto& [urgency, failed] : unshrunk_) listed.insert(failed.folder);
     std::erase_if(examples_, [&listed](const auto& saved) {
         const std::string& folder = saved.first;
         if (listed.contains(folder) || !has_only_first_files(folder)) return false;

@@ -108,7 +108,7 @@ OriginalRun TestRuns::original(const RunId& run) const {
 // early can't pass, so the summary gets a note of that.
 std::optional<int> TestRuns::run_all() {
     const auto& is_interrupted = test_.options.is_interrupted;
-    ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::afterwards);
+    ResumableSearch search(search_, folder_, pipeline_, ResumableSearch::Shrinking::none);
     const auto goes_on = [&] { return !is_interrupted() && !pipeline_.has_failed_fast(); };
     add_untried_kept();
     retry_kept();
