@@ -84,6 +84,16 @@ std::optional<BugMatch> BugList::match(const FailedRun& failed,
     return found;
 }
 
+BugsByTitle BugList::accounting_for(const FailedRun& failed) const {
+    const Bugs bugs = fitting(failed.pattern);
+    if (failed.is_drawn && too_frequent(bugs) != nullptr) return {};
+    BugsByTitle listing;
+    for (const KnownBug* bug : bugs)
+        if (has_cause(failed.pattern, bug->cause) && lists_id(bug->cause, failed.finding.id))
+            listing.emplace(bug->title, bug);
+    return listing;
+}
+
 void BugList::add_sighting(const FailedRun& failed, const BugMatch& match) {
     BugSighting& sighting = sightings_[match.name];
     sighting.bugs.insert(match.bugs.begin(), match.bugs.end());

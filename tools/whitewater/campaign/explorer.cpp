@@ -8,6 +8,7 @@
 #include "tools/whitewater/adapters/guest.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
 #include "tools/whitewater/campaign/search.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/files.hpp"
 
 namespace whitewater::tools {
@@ -51,6 +52,7 @@ int run_search(const Plan& plan, const Runs& runs, CampaignFolder& folder,
                              .shrinks = options.shrinks};
     Pipeline pipeline(plan, source, {saving, PageFile(folder.page_file()), options});
     Summary& summary = pipeline.summary();
+    summary.expect_bugs(bugs_of_unchanged_release(plan));
     if (const auto errors = summary.add_times_of(folder); !errors.empty())
         return report_errors(errors);
 

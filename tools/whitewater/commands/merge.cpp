@@ -5,6 +5,7 @@
 
 #include "tools/whitewater/campaign/pipeline.hpp"
 #include "tools/whitewater/campaign/runs/situations.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/campaign/versions/raft_choice.hpp"
 #include "tools/whitewater/commands/commands.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -107,6 +108,7 @@ int merge_shards(const std::vector<std::string>& folders, const Parsed& parsed) 
         first.value(), source,
         {.saving = {.has_fixed_folder_names = true}, .page = PageFile(page_of_merge(parsed).name)});
     Summary& summary = pipeline.summary();
+    summary.expect_bugs(bugs_of_unchanged_release(first.value()));
     std::map<std::uint64_t, std::string> shards;  // the folders by their numbers
     SituationGrowth situations;
     const auto count_run = [&](RunRecord record) {

@@ -74,7 +74,8 @@ FailureStore::Example& FailureStore::example_of(const FailedRun& failed) {
 
 // A later failure isn't shrunk, because fixing the first one of its run often removes it.
 bool FailureStore::shrinks(const FailedRun& failed) const {
-    return options_.shrinks && can_shrink(failed.finding.verdict) && !failed.is_later();
+    return options_.shrinks && can_shrink(failed.finding.verdict) && !failed.is_later() &&
+           campaign_.summary.expected_bugs_of(failed).empty();
 }
 
 // Returns true if, before --resume, an earlier process has saved and shrunk this failure. It may
@@ -91,11 +92,9 @@ std::vector<FailedRun> FailureStore::save_new(const RunResult* found) {
     for (FailedRun& failed : std::exchange(unsaved_, {})) {
         // A finished failure takes its ID, too. Otherwise, a resumed search would shrink a second
         // failure with that ID.
-        const bool is_first_with_id =
-            !failed.is_later() && queued_ids_.insert(failed.finding.id).second;
+        const bool is_due = shrinks(failed) && queued_ids_.insert(failed.finding.id).second;
         if (is_finished(failed)) continue;
-        if (is_first_with_id && shrinks(failed) && !failed.folder.empty())
-            unshrunk_.emplace(urgency_of(failed.finding), failed);
+        if (is_due && !failed.folder.empty()) unshrunk_.emplace(urgency_of(failed.finding), failed);
         saved.push_back(std::move(failed));
     }
     for (const FailedRun& failed : saved)

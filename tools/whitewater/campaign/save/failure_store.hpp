@@ -10,6 +10,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "scenarios/shrink/shrinker.hpp"
@@ -34,11 +35,11 @@ struct SaveOptions {
 
 class FolderNames {
   public:
-    // `source` must outlive this object.
-    FolderNames(const RunSource& source, SaveOptions options)
-        : source_(source), options_(options) {}
+    // `source` and `summary` must outlive this object.
+    FolderNames(const RunSource& source, const Summary& summary, SaveOptions options)
+        : source_(source), summary_(summary), options_(options) {}
 
-    // Gives the failure a folder, and returns true, if it is the first with its ID and its symptom.
+    // Gives the failure a folder, and returns true, if it is the first of its `Kind`.
     // With fixed names, a later failure gets the name of a folder, too.
     bool assign(scenarios::FailedRun& failed);
     bool has_one_like(const scenarios::FailedRun& failed) const {
@@ -56,13 +57,16 @@ class FolderNames {
     void release(const std::string& folder) { taken_folders_.erase(folder); }
 
   private:
-    using Kind = std::pair<std::string, std::string>;  // an ID, and how its failure began
+    // An ID, how its failure began, and whether that matches no expected bug.
+    using Kind = std::tuple<std::string, std::string, bool>;
     Kind kind_of(const scenarios::FailedRun& failed) const {
-        return {failed.finding.id, options_.has_causes ? beginning_of_pattern(failed.pattern) : ""};
+        return {failed.finding.id, options_.has_causes ? beginning_of_pattern(failed.pattern) : "",
+                summary_.expected_bugs_of(failed).empty()};
     }
     std::string fixed_folder(const scenarios::FailedRun& failed);
 
     const RunSource& source_;
+    const Summary& summary_;
     SaveOptions options_;
     std::map<Kind, std::string> first_folders_;
     std::set<std::string> taken_folders_;
@@ -138,7 +142,7 @@ class FailureStore {
     const RunSource& source_ = campaign_.source;
     ProgressLine& line_ = campaign_.line;
     SaveOptions options_;
-    FolderNames names_{source_, options_};
+    FolderNames names_{source_, campaign_.summary, options_};
     std::map<std::string, scenarios::FailedRun> saved_suspects_;  // by ID
     std::map<std::string, Example> examples_;                     // by the folders that were saved
     std::vector<scenarios::FailedRun> unsaved_;

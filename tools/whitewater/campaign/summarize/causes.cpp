@@ -36,6 +36,28 @@ std::vector<scenarios::RunList> runs_of(const std::vector<FoundCause>& causes) {
     return groups;
 }
 
+// Divides the runs by the titles of the expected bugs that they match. Such a bug's example isn't
+// shrunk, so its group would otherwise take all runs with its symptom, and hide a new bug.
+std::map<std::string, RunList> by_expected_bugs(const RunList& runs, const Summary& summary) {
+    std::map<std::string, RunList> lists;
+    for (const FailedRun* run : runs) {
+        std::string titles;
+        for (const SimilarBug& bug : summary.expected_bugs_of(*run)) titles += bug.title + '\n';
+        lists[titles].push_back(run);
+    }
+    return lists;
+}
+
+// Names the expected bugs for which an example wasn't shrunk, and says how to shrink it anyway.
+void add_expected_bugs(const FoundCause& found, const Summary& summary, ListedFailure& entry) {
+    if (found.folder.has(failure_files::shrunk)) return;
+    entry.resembles = summary.expected_bugs_of(*found.example);
+    if (entry.resembles.empty() || entry.folder.empty()) return;
+    entry.notes.emplace_back("It matches a listed bug, so it wasn't shrunk. To shrink it, run");
+    entry.notes.push_back("whitewater shrink " + scenarios::shell_word(entry.folder) +
+                          summary.plan().raft_option);
+}
+
 }  // namespace
 
 std::optional<Ingredients> shrunk_ingredients(const FailureFolder& folder,
@@ -80,13 +102,14 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         return shrunk_ingredients(folder, run.pattern.symptom);
     };
     std::vector<FoundCause> causes;
-    for (scenarios::CauseGroup& group : scenarios::group_by_cause(runs, shrink)) {
-        // The cause's rate is measured against the runs of all random scenarios.
-        for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
-            if (summary.plan().is_all_drawn(i)) group.cause.rate.total += summary.tally(i).runs;
-        // group_by_cause() has called `shrink` for each example, so `folders` has it.
-        causes.push_back({group, folders.at(group.example)});
-    }
+    for (const auto& [titles, alike] : by_expected_bugs(runs, summary))
+        for (scenarios::CauseGroup& group : scenarios::group_by_cause(alike, shrink)) {
+            // The cause's rate is measured against the runs of all random scenarios.
+            for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)
+                if (summary.plan().is_all_drawn(i)) group.cause.rate.total += summary.tally(i).runs;
+            // group_by_cause() has called `shrink` for each example, so `folders` has it.
+            causes.push_back({group, folders.at(group.example)});
+        }
     const std::vector<scenarios::RunList> later = later_failures_of(runs_of(causes));
     for (std::size_t i = 0; i < causes.size(); ++i)
         for (const FailedRun* failed : later[i]) causes[i].cause.later.merge(ids_of(*failed));
@@ -128,6 +151,7 @@ std::vector<ListedFailure> listed_causes(const std::vector<FoundCause>& causes,
         if (as_far < entry.runs)
             entry.notes.push_back(
                 fmt::format("{} of these runs went as far as {}", as_far, entry.finding.id));
+        add_expected_bugs(found, summary, entry);
     }
     add_later_failures(runs_of(causes), entries);
     return entries;

@@ -9,6 +9,7 @@
 #include "scenarios/verdict/judge.hpp"
 #include "scenarios/verdict/substance.hpp"
 #include "tools/whitewater/campaign/plan/reproduction.hpp"
+#include "tools/whitewater/campaign/summarize/upstream_bugs.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
 namespace whitewater::tools {
@@ -29,11 +30,20 @@ void Summary::add(const RunRecord& record) {
     total_.add(result, record.run.scenario);
     tallies_[record.run.scenario].add(result, record.run.scenario);
     for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
+    if (plan_.is_all_drawn(record.run.scenario)) expected_bugs_.count_random_run(record.failures);
     for (const std::string& fault : record.faults) ++faults_[fault];
     for (const std::string& feature : result.figures.worked) ++features_[feature];
     is_search_ |= record.is_of_search;
     if (record.has_feature_sample) ++sampled_runs_;
     add_costs(record);
+}
+
+std::vector<SimilarBug> Summary::expected_bugs_of(const scenarios::FailedRun& failed) const {
+    std::vector<SimilarBug> bugs;
+    for (const auto& [title, bug] : expected_bugs_.accounting_for(failed))
+        bugs.push_back({title, bug->name});
+    if (bugs.size() > most_similar_bugs) bugs.clear();
+    return bugs;
 }
 
 // Keeps the failure for the groups of the summary. The lowest run counts as the first, because

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "scenarios/triage/bug_list.hpp"
 #include "scenarios/triage/causes/failed_runs.hpp"
 #include "scenarios/verdict/judge.hpp"
 #include "tools/whitewater/campaign/runs/campaign_folder.hpp"
@@ -27,6 +28,11 @@ class Summary {
         tallies_.resize(plan_.scenarios.size() + 1);
         times_.resize(tallies_.size());
     }
+    // Sets the bugs that the Raft is known to have. Call it before the first run.
+    void expect_bugs(scenarios::BugList bugs) { expected_bugs_ = std::move(bugs); }
+    // Returns those that the failure matches, if they are few enough to name. Such a failure isn't
+    // shrunk, because the bug's scenario already is.
+    std::vector<SimilarBug> expected_bugs_of(const scenarios::FailedRun& failed) const;
     // Counts a run, and lists each of its failures.
     void add(const RunRecord& record);
     void add_failure(const scenarios::FailedRun& failed);
@@ -138,6 +144,7 @@ class Summary {
     // By a failure's ID and how it began.
     std::map<std::pair<std::string, std::string>, RunId> first_runs_;
     std::map<std::size_t, std::string> why_inapplicable_;  // by scenario, from its first such run
+    scenarios::BugList expected_bugs_;
     scenarios::FailedRuns failed_runs_;
     scenarios::FailedRuns kept_runs_;  // the project already has their causes and examples
     std::optional<std::vector<ListedFailure>> causes_;

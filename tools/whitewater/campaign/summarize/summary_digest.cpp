@@ -197,7 +197,7 @@ std::vector<ListedFailure> Summary::failures(Stage stage) const {
                 failure.advice.push_back(advice.first);
         }
     for (ListedFailure& failure : entries)
-        if (!failure.is_of_bug_list)
+        if (!failure.is_of_bug_list && failure.resembles.empty())
             failure.resembles = similar_upstream_bugs(plan_.raft_name, failure);
     if (const auto last_finished = plan_.declared.lab_part) {
         for (ListedFailure& failure : entries) {

@@ -4,11 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <utility>
 
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 #include "tools/whitewater/support/library.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
@@ -63,6 +65,18 @@ std::string upstream_of(const std::string& raft) {
     return fmt::format("@{}/{}", upstream_folder, others.contains(raft) ? others.at(raft) : raft);
 }
 
+scenarios::BugList bugs_of_unchanged_release(const Plan& plan) {
+    if (!plan.raft_source.starts_with("--raft @")) return scenarios::BugList();
+    const std::string adapter =
+        "@" + std::filesystem::path(upstream_of(plan.raft_name)).filename().string();
+    const Result<LibraryManifest> manifest = manifest_of(adapter);
+    if (!manifest) return scenarios::BugList();
+    const scenarios::RaftSource release{
+        .file = adapter, .version = std::string(without_v(manifest.value().version))};
+    if (plan.raft_source != raft_words(release)) return scenarios::BugList();
+    return scenarios::BugList(upstream_bugs_of(plan.raft_name));
+}
+
 bool agrees_with_needs(const scenarios::Ingredients& run, const scenarios::FailureCause& cause) {
     // A shrunk run names no default.
     const scenarios::Ingredients needs =
@@ -88,7 +102,6 @@ bool agrees_with_needs(const scenarios::Ingredients& run, const scenarios::Failu
 // Among those, the ones that list most of the failure's other IDs win.
 std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
                                               const ListedFailure& failure) {
-    constexpr std::size_t most_bugs = 2;
     if (raft.empty() || !may_be_upstream_bug(failure)) return {};
     const std::vector<scenarios::KnownBug>& known = upstream_bugs_of(raft);
     if (known.empty()) return {};
@@ -107,8 +120,7 @@ std::vector<SimilarBug> similar_upstream_bugs(const std::string& raft,
         most_in_common = in_common;
         closest.try_emplace(bug.title, bug.link);
     }
-    // If many known bugs match, as for a stalled cluster, the match says too little, so name none.
-    if (closest.size() > most_bugs) return {};
+    if (closest.size() > most_similar_bugs) return {};
     std::vector<SimilarBug> bugs;
     bugs.reserve(closest.size());
     for (const auto& [title, link] : closest) bugs.push_back({title, link});

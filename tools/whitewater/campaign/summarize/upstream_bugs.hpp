@@ -19,6 +19,13 @@ Result<std::vector<scenarios::KnownBug>> known_bugs_in(const std::string& scenar
 // REQUIRES: that isn't empty.
 std::string upstream_of(const std::string& raft);
 
+// Returns the bugs of @upstream if the plan tests the very release that they describe, through our
+// adapter, and on its terms. With any other Raft, a new bug could look like one of them.
+scenarios::BugList bugs_of_unchanged_release(const Plan& plan);
+
+// If more known bugs match, as for a stalled cluster, the match says too little to name any.
+inline constexpr std::size_t most_similar_bugs = 2;
+
 // Returns the known bugs that have the failure's ID, and whose needs agree with the shrunk run in
 // its folder. Returns none if there is no such run, if the failure is new against a base, or if the
 // user has kept it. `raft` is the name that the adapter declares.
