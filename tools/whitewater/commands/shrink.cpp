@@ -42,7 +42,7 @@ class Shrink {
             return exit_code(Verdict::nondeterministic);
         }
         write(*shrunk);
-        if (output_.empty() && !file.folder.empty()) renew(file, *failing, *shrunk);
+        if (updates_folder(file)) renew(file, *failing, *shrunk);
         if (const auto& error = writer_.recording_error()) return report_internal_error(*error);
         return is_interrupted() ? exit_code(Verdict::interrupted) : 0;
     }
@@ -50,14 +50,18 @@ class Shrink {
   private:
     std::optional<Shrunk> shrink(const FailureFile& file, const scenarios::Scenario& failing) {
         const auto shrink_with = [&](scenarios::Shrinker::Guard guard) {
-            scenarios::Shrinker shrinker(executor_, [this](const Shrunk& best) { show(best); });
+            scenarios::Shrinker shrinker(executor_, [&](const Shrunk& best) { show(file, best); });
             shrinker.set_guard(std::move(guard));
             return shrinker.shrink(failing, scenarios::beginning_of);
         };
         return shrink_alone({failing, options_, file.folder}, progress_, shrink_with);
     }
 
-    void show(const Shrunk& best) {
+    void show(const FailureFile& file, const Shrunk& best) {
+        const FailureFolder folder(file.folder);
+        if (updates_folder(file) && is_saved_failure(file, best) &&
+            !folder.has(failure_files::shrunk))
+            writer_.announce_if_short(folder, best);
         if (line_.empty()) events_at_first_ = best.events;
         line_ = fmt::format("{} steps, {} events", best.scenario.steps.size(), best.events);
         show_progress();
@@ -67,15 +71,21 @@ class Shrink {
         progress_.show(fmt::format("shrinking: {}, {} runs", line_, ++shown_));
     }
 
+    bool updates_folder(const FailureFile& file) const {
+        return output_.empty() && !file.folder.empty();
+    }
+
     // All files of a folder must tell of one failure, with the options that it remembers.
-    void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
-        const scenarios::Finding& found = shrunk.finding;
+    bool is_saved_failure(const FailureFile& file, const Shrunk& shrunk) const {
         const SavedVerdict& saved = file.saved;
-        const bool is_same =
-            found.is_stored_as(saved.finding.id) && saved.raft.empty() == options_.raft().empty() &&
-            saved.raft_flags == options_.terms.flags() && saved.options == options_;
+        return shrunk.finding.is_stored_as(saved.finding.id) &&
+               saved.raft.empty() == options_.raft().empty() &&
+               saved.raft_flags == options_.terms.flags() && saved.options == options_;
+    }
+
+    void renew(const FailureFile& file, const scenarios::Scenario& failing, const Shrunk& shrunk) {
         const FailureFolder folder(file.folder);
-        if (!is_same)
+        if (!is_saved_failure(file, shrunk))
             return print_err("{} stays as it is, because its failure or its options differ\n",
                              file.folder);
         // The search for harm may be interrupted, so the result is saved first. If the folder has
@@ -83,7 +93,7 @@ class Shrink {
         const bool is_saved = !is_interrupted() && folder.has(failure_files::harm_note) &&
                               folder.text_of(failure_files::shrunk) == writer_.text_of(shrunk);
         if (!is_saved && !writer_.add_shrunk(folder, shrunk)) return;
-        if (scenarios::may_lead_to_harm(found.id) &&
+        if (scenarios::may_lead_to_harm(shrunk.finding.id) &&
             !writer_.search_harm_and_add(folder, failing, shrunk, HarmEffort::thorough))
             return;
         if (const std::string note = folder.harm_note(); !note.empty()) print_err("{}\n", note);

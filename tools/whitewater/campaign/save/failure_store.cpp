@@ -205,7 +205,8 @@ void FailureStore::shrink(const FailedRun& failed) {
     const SimulationOptions& options = example_of(failed).options;
     WorkerFolderWriter writer(options, line_);
     const auto shrunk = campaign_.classifier.shrink(failed, [&](scenarios::Shrinker::Guard guard) {
-        return writer.shrink(scenario, std::move(guard));
+        return writer.shrink(scenario, std::move(guard), time_of_a_stage,
+                             [&](const auto& best) { writer.announce_if_short(folder, best); });
     });
     line_.clear();
     if (!shrunk || !writer.add_shrunk(folder, *shrunk)) return;

@@ -6,6 +6,7 @@
 #include <chrono>
 
 #include "scenarios/explain/events/words.hpp"
+#include "scenarios/language/step_queries.hpp"
 #include "scenarios/report/markdown/course_lab.hpp"
 #include "scenarios/report/saved/found_files.hpp"
 #include "scenarios/report/saved/saved_defaults.hpp"
@@ -94,16 +95,32 @@ WorkerFolderWriter::WorkerFolderWriter(const SimulationOptions& options, Progres
 
 std::optional<Shrunk> WorkerFolderWriter::shrink(const Scenario& scenario,
                                                  scenarios::Shrinker::Guard guard,
-                                                 std::chrono::seconds time) {
+                                                 std::chrono::seconds time,
+                                                 const scenarios::Shrinker::Report& report) {
     std::string line = "shrinking";
     PoolExecutor executor(options_, stage_reporter(line, progress_, time),
                           limits_for(options_, time));
     scenarios::Shrinker shrinker(executor, [&](const Shrunk& best) {
         line =
             fmt::format("shrinking: {} steps, {} events", best.scenario.steps.size(), best.events);
+        if (report) report(best);
     });
     shrinker.set_guard(std::move(guard));
     return shrinker.shrink(scenario, scenarios::beginning_of);
+}
+
+void WorkerFolderWriter::announce_if_short(const FailureFolder& folder, const Shrunk& best) {
+    constexpr std::size_t most_steps = 20;
+    const std::size_t steps = best.scenario.steps.size();
+    // A chaos stands for any number of faults.
+    const bool is_long = steps > most_steps || has_step_of<scenarios::Chaos>(best.scenario);
+    if (is_long && shortening_ == Shortening::not_begun) shortening_ = Shortening::is_long;
+    if (is_long || shortening_ != Shortening::is_long) return;
+    shortening_ = Shortening::is_announced;
+    progress_.clear();
+    const std::string file = folder.file(failure_files::partly_shrunk);
+    if (write_file(file, text_of(best)))
+        print_err("down to {}, and still polishing: {}\n", counted(steps, "step"), file);
 }
 
 bool WorkerFolderWriter::add_shrunk(const FailureFolder& folder, const Shrunk& shrunk) {

@@ -22,10 +22,14 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     WorkerFolderWriter(const SimulationOptions& options, ProgressLine& progress);
 
     // Shrinks the failure within limits of runs and time. Returns nullopt if the scenario doesn't
-    // fail again.
+    // fail again. `report` sees each improvement, and may be empty.
     std::optional<scenarios::Shrunk> shrink(const scenarios::Scenario& scenario,
                                             scenarios::Shrinker::Guard guard,
-                                            std::chrono::seconds time = time_of_a_stage);
+                                            std::chrono::seconds time = time_of_a_stage,
+                                            const scenarios::Shrinker::Report& report = {});
+    // Takes each improvement of a shrinker. As soon as a long scenario has become short enough to
+    // read, saves it in the folder and says so, because polishing it takes most of the time.
+    void announce_if_short(const FailureFolder& folder, const scenarios::Shrunk& best);
     // Adds the result of shrink() to the folder, and returns true if that is complete. After
     // Ctrl-C, it keeps only the scenario, under a name that can't pass for a finished one with
     // --resume.
@@ -54,6 +58,8 @@ class WorkerFolderWriter final : public scenarios::FolderWriter {
     // Where the old and the changed version first differ in the run that was recorded last.
     std::optional<FirstDifference> difference_;
     std::optional<scenarios::Finding> recording_error_;
+    enum class Shortening : std::uint8_t { not_begun, is_long, is_announced };
+    Shortening shortening_ = Shortening::not_begun;
     bool is_cut_short_ = false;  // Ctrl-C has ended a recording
 };
 
