@@ -257,8 +257,10 @@ sim::Trace trace_in(const Bytes& binary) {
 // Writes a run as the input of a task, and reads it in the worker.
 
 Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioTask& task) {
-    return serialized(print(scenario), scenario.source.file, task.options.max_events,
-                      task.options.until, task.options.known, task.is_recorded);
+    const bool has_storm_limit = scenario.source.is_random || scenario.source.has_storm_limit;
+    return serialized(print(scenario), scenario.source.file, has_storm_limit,
+                      task.options.max_events, task.options.until, task.options.known,
+                      task.is_recorded);
 }
 
 // Reads the values in the order in which encode_persistent_run() writes them, and runs that
@@ -270,13 +272,15 @@ programs::WorkerTask persistent_task(const scenarios::RunOptions& options,
         Reader reader(assignment.input);
         const auto text = read_value<std::string>(reader);
         const auto file = read_value<std::string>(reader);
-        const Result<scenarios::Scenario> parsed = scenarios::parse(text, file);
+        Result<scenarios::Scenario> parsed = scenarios::parse(text, file);
+        const auto has_storm_limit = read_value<bool>(reader);
         ScenarioTask task{options};
         task.options.max_events = read_value<std::uint64_t>(reader);
         task.options.until = read_value<std::optional<Time>>(reader);
         task.options.known = read_value<std::set<std::string>>(reader);
         task.is_recorded = read_value<bool>(reader);
         if (parsed) {
+            parsed.value().source.has_storm_limit = has_storm_limit;
             const std::vector<scenarios::Scenario> only{parsed.value()};
             // The pool's "seed" is only an index here. The real seed is in the scenario's text.
             const programs::Assignment own_seed{0, only.front().setup.seed, assignment.should_stop};
