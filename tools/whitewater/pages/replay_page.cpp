@@ -44,10 +44,11 @@ std::string base64(std::string_view bytes) {
 }
 
 std::string replay_page(ByteView trace, const scenarios::ReplayReport& report) {
+    static const std::string module = base64(simulator_module());  // a search writes many pages
     std::string page(replay_template());
     // The report comes last because it may contain the text of a placeholder.
     fill(page, trace_mark, base64(as_text(trace)));
-    fill(page, module_mark, base64(simulator_module()));
+    fill(page, module_mark, module);
     fill(page, report_mark, scenarios::report_json(report));
     return page;
 }
