@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "kv/cluster/workload.hpp"
 #include "kv/store/trace_schema.hpp"
@@ -41,11 +42,85 @@ bool names_pre_votes(const Scenario& scenario) {
     return kinds.contains(MessageKind::pre_vote) || kinds.contains(MessageKind::pre_vote_reply);
 }
 
+// Returns true if the step must keep its words, because they are the key of its random draws. With
+// `via n2` in place of `via leader`, an operation would get another ID, and so other latencies.
+bool keeps_its_words(const Action& action, Loads loads) {
+    if (std::holds_alternative<Elect>(action)) return true;
+    return loads == Loads::kept &&
+           (std::holds_alternative<ClientOperation>(action) ||
+            std::holds_alternative<Load>(action) || std::holds_alternative<StopLoad>(action));
+}
+
+bool waits_for_event(const Action& action) {
+    const auto* operation = std::get_if<ClientOperation>(&action);
+    return operation != nullptr ? !operation->outcomes.empty()
+                                : std::holds_alternative<Await>(action);
+}
+
+// Returns the name that the step defines, or "".
+std::string name_defined_by(const Action& action) {
+    if (const auto* let = std::get_if<Let>(&action)) return let->name;
+    if (const auto* operation = std::get_if<ClientOperation>(&action)) return operation->name;
+    const auto* await = std::get_if<Await>(&action);
+    return await == nullptr ? "" : await->name.value_or("");
+}
+
+// Returns true if the event may come from the world's queue, and not from the event before it.
+bool may_be_queued(const Record& event, const sim::Trace& trace) {
+    using enum sim::Kind;
+    for (const sim::Kind kind : {timer_fired, deliver, sync_done, sync_failed, file_synced})
+        if (event.kind == kind) return true;
+    return event.cause != 0 && trace.records[event.cause - 1].time < event.time;
+}
+
+// Returns the steps that wait for an event, and that no `wait` can replace. A `wait` ends after the
+// first event of its last microsecond, but such a step may end after a later one. For example,
+// `clock n2 +1s` makes a timer fire at once, and `await n2 is candidate` takes no time at all.
+std::set<const Step*> irreplaceable_waits(const std::vector<Step>& steps, const sim::Trace& trace) {
+    std::set<const Step*> found;
+    StepSequence sequence(steps);
+    const Step* latest = nullptr;
+    Time now;
+    int spare_events = 0;  // how many more a `wait` would let happen in this microsecond
+    for (const Record& event : trace.records) {
+        if (std::exchange(now, event.time) != event.time) spare_events = 1;
+        if (!has_kind(event, TraceKind::step)) {
+            if (may_be_queued(event, trace)) --spare_events;
+            continue;
+        }
+        const Step* ended = std::exchange(latest, nullptr);
+        if (std::exchange(spare_events, 0) < 0 && ended != nullptr &&
+            waits_for_event(ended->action))
+            found.insert(ended);
+        if (sequence.start_round()) continue;
+        if (kv::step_kind(event) == StepKind::closing || sequence.is_over()) break;
+        latest = sequence.next();
+        sequence.take();
+    }
+    return found;
+}
+
+// Returns the steps that stay as they are, with those that define the names in them.
+std::set<const Step*> verbatim_steps(const std::vector<Step>& steps, const sim::Trace& trace,
+                                     Loads loads) {
+    std::set<const Step*> verbatim;
+    if (loads == Loads::kept) verbatim = irreplaceable_waits(steps, trace);
+    std::string later_words = " ";
+    for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+        const std::string name = name_defined_by(step->action);
+        if (!name.empty() && later_words.contains(" " + name + " ")) verbatim.insert(&*step);
+        if (verbatim.contains(&*step) || keeps_its_words(step->action, loads))
+            later_words += step->cause + " ";
+    }
+    return verbatim;
+}
+
 class RunWriter {
   public:
     RunWriter(const Scenario& scenario, const sim::Trace& trace, const Finding& failure,
               Loads loads)
         : steps_(scenario.steps),
+          verbatim_(verbatim_steps(scenario.steps, trace, loads)),
           trace_(trace),
           failure_(failure),
           loads_(loads),
@@ -60,9 +135,7 @@ class RunWriter {
             if (event.kind == sim::Kind::fault_on) add_fault(event);
             if (has_kind(event, TraceKind::requested)) add_request(event);
             if (has_kind(event, TraceKind::forced)) reader_ = event.peer;
-            if (has_kind(event, TraceKind::invoke) && event.node != reader_ &&
-                !is_of_kept_load(event))
-                add(event.time, name_of(event.node) + " " + std::string(trace_.text_of(event.seq)));
+            if (has_kind(event, TraceKind::invoke)) add_operation(event);
         }
         wait_until(failure_.at + microseconds(1));  // the run must still see the failure
         return text_;
@@ -102,10 +175,8 @@ class RunWriter {
     // Returns false if the steps end here.
     bool add_step(const Record& event) {
         const StepKind kind{event.label};
-        if (is_electing_ || is_stopping_) now_ = event.time;  // these steps wait by themselves
-        is_stopping_ = false;
-        is_electing_ = kind == StepKind::elect;
-        if (is_electing_) injecting_steps_.insert(event.seq);
+        if (std::exchange(waits_by_itself_, false)) now_ = event.time;
+        if (kind == StepKind::elect) injecting_steps_.insert(event.seq);
         if (steps_.start_round()) return true;
         if (kind == StepKind::closing || steps_.is_over()) {
             has_ended_ = true;
@@ -114,21 +185,31 @@ class RunWriter {
         }
         const Step& step = *steps_.next();
         steps_.take();
+        // The trace has the line of the text that was run, which a worker may have printed anew.
         const bool has_failed =
             (failure_.verdict == Verdict::expectation || failure_.verdict == Verdict::liveness) &&
-            step.at.line == failure_.where.line;
-        const bool is_load = kind == StepKind::load || kind == StepKind::stop_load;
-        const bool is_kept_load = loads_ == Loads::kept && is_load;
-        if (is_kept_load) kept_loads_.insert(event.seq);
-        if (is_electing_ || has_failed || is_kept_load)
+            event.a == static_cast<std::uint64_t>(failure_.where.line);
+        if (has_failed || kind == StepKind::elect || verbatim_.contains(&step)) {
             add(event.time, step.is_quality ? quality_word + (" " + step.text) : step.text);
+            waits_by_itself_ = kind == StepKind::elect || waits_for_event(step.action);
+        } else if (keeps_its_words(step.action, loads_)) {
+            // An operation loses the outcome for which it would wait.
+            add(event.time, waits_for_event(step.action) ? step.cause : step.text);
+        }
         return !has_failed;
+    }
+
+    void add_operation(const Record& invoke) {
+        if (loads_ == Loads::kept || invoke.node == reader_) return;
+        const std::string via = invoke.peer == nobody ? "" : " via " + name_of(invoke.peer);
+        add(invoke.time,
+            fmt::format("{} {}{}", name_of(invoke.node), trace_.text_of(invoke.seq), via));
     }
 
     void add_request(const Record& event) {
         if (kv::is_planned_restart(event)) injecting_steps_.insert(event.seq);
         if (kv::is_planned_restart(event) || kv::is_request_to_force(event)) {
-            is_stopping_ = true;  // they wait, as `stop` does
+            waits_by_itself_ = true;  // they wait, as `stop` does
             return add(event.time, std::string(trace_.text_of(event.seq)));
         }
         if (kv::RequestKind{event.label} == kv::RequestKind::operation)
@@ -151,7 +232,7 @@ class RunWriter {
         const bool is_pre_vote = messages == raft::MessageKind::pre_vote ||
                                  messages == raft::MessageKind::pre_vote_reply;
         if ((is_pre_vote && !names_pre_votes_) || injecting_steps_.contains(event.cause)) return;
-        if (sim::row_of(event).verb == "stop") is_stopping_ = true;
+        if (sim::row_of(event).verb == "stop") waits_by_itself_ = true;
         const std::string text = sim::fault_as_step(trace_, event.seq);
         const auto duration = durations_.find(event.seq);
         if (duration == durations_.end()) return add(event.time, text);
@@ -159,16 +240,8 @@ class RunWriter {
         add(event.time, text + " for " + to_text(duration->second));
     }
 
-    // The cause of a load's operation is the load itself or what ended the operation before it. The
-    // cause of any other operation is its own step.
-    bool is_of_kept_load(const Record& event) const {
-        if (kept_loads_.empty()) return false;
-        const bool has_step =
-            event.cause != 0 && has_kind(trace_.records[event.cause - 1], TraceKind::step);
-        return !has_step || kept_loads_.contains(event.cause);
-    }
-
     StepSequence steps_;  // follows the events of steps
+    std::set<const Step*> verbatim_;
     const sim::Trace& trace_;
     const Finding& failure_;
     Loads loads_;
@@ -177,10 +250,8 @@ class RunWriter {
     Time now_;                           // the time that the text has reached
     std::map<Seq, Duration> durations_;  // of faults that ended by themselves
     std::set<Seq> injecting_steps_;      // `elect` and planned restarts inject their own faults
-    std::set<Seq> kept_loads_;
-    NodeId reader_;  // the client with which `force` reads the keys
-    bool is_electing_ = false;
-    bool is_stopping_ = false;
+    NodeId reader_;                      // the client with which `force` reads the keys
+    bool waits_by_itself_ = false;       // the latest step does, so no `wait` follows it
     bool has_ended_ = false;
 };
 

@@ -17,9 +17,12 @@ namespace whitewater::scenarios {
 enum class Loads : std::uint8_t { kept, written_out };
 
 // Returns a scenario with what happened in the recorded run until it failed, and with its seed.
-// Chaos becomes single faults, and selectors become the nodes that they matched. Conditions are
-// left out, unless one of them is the failure. Returns nullopt if the language can't express the
-// run.
+// Chaos becomes single faults, and the selectors of faults become the nodes that they matched.
+// Conditions are left out, unless one is the failure, or the run would differ without it. Returns
+// nullopt if the language can't express the run.
+//
+// With Loads::kept, it is the same run, with two exceptions. A fault of a chaos may change places
+// with another event of the same microsecond. And the operations in a `repeat` block get other IDs.
 std::optional<Scenario> plain_steps(const Scenario& scenario, const sim::Trace& trace,
                                     const Finding& failure, Loads loads);
 

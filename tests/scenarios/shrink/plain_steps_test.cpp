@@ -4,9 +4,12 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <tuple>
 
+#include "kv/store/trace_schema.hpp"
 #include "scenarios/shrink/local_executor.hpp"
 #include "scenarios/shrink/shrinker.hpp"
+#include "scenarios/swarm/random_scenario.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace whitewater::scenarios::plain_steps_test {
@@ -64,6 +67,48 @@ TEST(PlainSteps, RepeatFaultsOfDisksAndDamagedMessages) {
     const std::string text =
         testing::read_project_file("scenarios/library/chaos/failing_hardware.scenario");
     expect_exact_repetitions(parse("mutation rotten_log_truncated\n" + text, "test").value());
+}
+
+// Returns what has happened in a run, without the steps that have brought it about.
+auto events_in(const sim::Trace& trace) {
+    std::vector<std::tuple<Time, sim::Kind, std::uint8_t, NodeId, NodeId, OperationId>> events;
+    for (const sim::Record& event : trace.records)
+        if (!has_kind(event, kv::TraceKind::step))
+            events.emplace_back(event.time, event.kind, event.label, event.node, event.peer,
+                                event.op);
+    return events;
+}
+
+bool stays_the_same_run(const Scenario& scenario) {
+    const sim::Trace trace = LocalExecutor().record(scenario);
+    Finding end;
+    end.at = trace.records.back().time;
+    const auto plain = plain_steps(scenario, trace, end, Loads::kept);
+    return plain && events_in(LocalExecutor().record(*plain)) == events_in(trace);
+}
+
+TEST(PlainSteps, KeepTheWordsAndTheTimeOfAnOperation) {
+    for (const char* steps :
+         {"elect n2\nc1 put x 1 via n2 -> ok\nc1 get x via leader -> 1\n",
+          "await leader as boss within 5s\nlet other = follower of boss\nc1 put x 1 via other\n",
+          "load c2 put 100% on 1 keys every 20ms for 1s\nc1 put y 1\nc1 put y 2\n"})
+        EXPECT_TRUE(stays_the_same_run(parse(std::string("clients 2\n") + steps, "test").value()))
+            << steps;
+}
+
+TEST(PlainSteps, KeepAnAwaitThatTakesNoTime) {
+    EXPECT_TRUE(stays_the_same_run(parse("raft pre-vote off\nelect n1\nwait 1s\nclock n2 +1s\n"
+                                         "await n2 is candidate within 1s\ncrash n2\n",
+                                         "test")
+                                       .value()));
+}
+
+TEST(PlainSteps, RepeatTheRunsOfTheSwarm) {
+    constexpr std::uint64_t seeds = 40;
+    std::uint64_t same = 0;
+    for (std::uint64_t seed = 1; seed <= seeds; ++seed)
+        if (stays_the_same_run(random_scenario(seed))) ++same;
+    EXPECT_GE(same, seeds - 2);  // plain_steps.hpp names the exceptions
 }
 
 TEST(PlainSteps, WriteEachOperationOfALoad) {
