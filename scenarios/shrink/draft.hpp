@@ -34,6 +34,8 @@ Draft without_steps(const Draft& draft, std::size_t first, std::size_t last);
 // Each function returns drafts that differ from this one in one respect, the simplest first. They
 // need not be valid scenarios. Simplifying again and again always ends.
 
+// One pause less: it goes, with or without its step, or joins a neighbor.
+std::vector<Draft> with_fewer_pauses(const Draft& draft);
 // Fewer servers, fewer clients. An odd number of servers is simpler than the even one below it.
 std::vector<Draft> with_fewer_machines(const Draft& draft);
 // The defaults of all options of the adapter, and of each one.

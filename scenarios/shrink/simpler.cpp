@@ -150,14 +150,14 @@ Selector* subject_of(Action& action) {
 }
 
 // `former leader` and `one of voters` mean another server once an earlier step is gone, and they
-// don't tell a reader which. So this tries each server in their place.
+// don't tell a reader which. A name needs a further step. So this tries each server in their place.
 void name_the_subject(StepVariants& variants) {
     Action action = variants.draft.steps[variants.step].action;
     Selector* const subject = subject_of(action);
     if (subject == nullptr || subject->items.size() != 1) return;
     const SelectorItem& item = subject->items.front();
     const bool is_one_of = item.pick == Pick::some_of && item.count == 1;
-    if (!is_one_of && item.pick != Pick::former_leader) return;
+    if (!is_one_of && item.pick != Pick::former_leader && item.pick != Pick::name) return;
     for (const NodeId id : NodeSet::first(variants.draft.setup.machines())) {
         *subject = only_machine(id);
         variants.drafts.emplace_back(variants.draft).steps[variants.step].action = action;
@@ -218,6 +218,26 @@ std::vector<Draft> with_rounder_times(const Draft& draft, std::size_t step) {
     if (const auto* load = variants.as<Load>()) shorten_step(*load, variants);
     if (const auto* request = variants.as<Administration>()) shorten_step(*request, variants);
     return std::move(variants.drafts);
+}
+
+std::vector<Draft> with_fewer_pauses(const Draft& draft) {
+    const auto pause_in = [](Draft& variant, std::size_t step) -> Duration& {
+        return step < variant.steps.size() ? variant.steps[step].after : variant.rest;
+    };
+    std::vector<Draft> drafts;
+    for (std::size_t step = draft.steps.size(); step-- > 0;) {
+        if (draft.steps[step].after == Duration{}) continue;
+        Draft earlier = draft;
+        const Duration pause = std::exchange(pause_in(earlier, step), {});
+        drafts.push_back(earlier);
+        erase_at(drafts.emplace_back(draft).steps, step);
+        // The steps up to the next pause happen earlier, and the others keep their times.
+        std::size_t next = step + 1;
+        while (next < draft.steps.size() && draft.steps[next].after == Duration{}) ++next;
+        pause_in(earlier, next) = pause_in(earlier, next) + pause;
+        if (pause_in(earlier, next) > pause) drafts.push_back(std::move(earlier));
+    }
+    return drafts;
 }
 
 std::vector<Draft> with_plain_values(const Draft& draft) {
