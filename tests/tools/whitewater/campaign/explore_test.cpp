@@ -119,6 +119,17 @@ TEST(Explore, ReportsAFailureOnlyOnceIfTheSummaryFollowsAtOnce) {
     EXPECT_EQ(result.err.find("The shrunk scenario:"), std::string::npos) << result.err;
 }
 
+TEST(Explore, AnnouncesAShortScenarioBeforeItIsPolished) {
+    const std::string out = new_folder();
+    const CommandResult result =
+        explore({"--swarm", "--set", "mutation=no_dedup", "--set", "lenient=off", "--fail-fast"},
+                {"--out", out});
+    const std::string early =
+        fs::directory_iterator(out + "/failures")->path() / "partly-shrunk.scenario";
+    expect_result(result, 1, "still polishing: " + early);
+    EXPECT_FALSE(fs::exists(early));
+}
+
 TEST(Explore, DoesNotDependOnTheNumberOfJobs) {
     const auto results = [](const char* jobs) {
         const std::string out = new_folder();

@@ -10,6 +10,9 @@
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
 #include "tests/support/project_file.hpp"
+#include "tools/whitewater/adapters/build/builder.hpp"
+#include "tools/whitewater/campaign/summarize/causes.hpp"
+#include "tools/whitewater/campaign/trials/trials.hpp"
 
 namespace whitewater::tools::upstream_bugs_test {
 namespace {
@@ -68,6 +71,57 @@ TEST(UpstreamBugs, MustAgreeWithTheRunInBothDirections) {
     EXPECT_FALSE(agrees_with_needs({"learner"}, needs));
     EXPECT_FALSE(agrees_with_needs({"learner", "restart", "sent_snapshot"}, needs));
     EXPECT_FALSE(agrees_with_needs({"restart"}, {}));
+}
+
+Plan search_of_etcd(const std::string& more_options = "") {
+    Plan plan;
+    plan.raft_name = "etcd raft";
+    plan.raft_source = fmt::format("--raft @etcd --raft-version {}{}",
+                                   without_v(manifest_of("@etcd").value().version), more_options);
+    plan.scenarios.push_back({"the swarm", ""});
+    return plan;
+}
+
+TEST(UpstreamBugs, AreExpectedOnlyOfTheUnchangedRelease) {
+    EXPECT_FALSE(bugs_of_unchanged_release(search_of_etcd()).is_empty());
+    for (const char* more :
+         {"1", " --raft-source fork", " --upgrade-from v3.6.0", " --beyond-needs"})
+        EXPECT_TRUE(bugs_of_unchanged_release(search_of_etcd(more)).is_empty()) << more;
+}
+
+TEST(UpstreamBugs, HideNoFailureThatDiffersOrIsTooFrequent) {
+    const Plan plan = search_of_etcd();
+    Summary summary(plan);
+    summary.expect_bugs(bugs_of_unchanged_release(plan));
+    const std::string id = "persisted_before_sent.vote_request";
+    const auto add = [&](std::uint64_t seed, const scenarios::Ingredients& ingredients) {
+        RunRecord record;
+        record.run = {seed, 0};
+        record.failures.push_back(
+            {.run = record.run,
+             .finding = scenarios::make_finding(scenarios::Verdict::safety, id, "It broke."),
+             .pattern = {.symptom = id, .ingredients = ingredients}});
+        summary.add(record);
+        return record.failures.front();
+    };
+    const scenarios::FailedRun listed = add(1, {"option storage async"});
+    EXPECT_EQ(summary.expected_bugs_of(listed).size(), 1U);
+    EXPECT_TRUE(summary.expected_bugs_of(add(2, {})).empty());
+    scenarios::FailedRun worse = listed;
+    worse.finding.id = "exactly_once.executed_again";
+    EXPECT_TRUE(summary.expected_bugs_of(worse).empty());
+
+    WorkerVariants::Setup no_base;
+    ProgressLine line;
+    WorkerVariants variants(no_base, line);
+    const auto unsaved = [](const scenarios::FailedRun&) { return FailureFolder("never-saved"); };
+    EXPECT_EQ(causes_in(summary, unsaved, scenarios::FailureClassifier(variants),
+                        ExamplePreference::saved)
+                  .size(),
+              2U);
+
+    for (std::uint64_t seed = 3; seed < 20; ++seed) add(seed, {"option storage async"});
+    EXPECT_TRUE(summary.expected_bugs_of(listed).empty());
 }
 
 // The parser refuses an ingredient that doesn't exist.
