@@ -76,13 +76,15 @@ bool may_be_queued(const Record& event, const sim::Trace& trace) {
 // Returns the steps that wait for an event, and that no `wait` can replace. A `wait` ends after the
 // first event of its last microsecond, but such a step may end after a later one. For example,
 // `clock n2 +1s` makes a timer fire at once, and `await n2 is candidate` takes no time at all.
-std::set<const Step*> irreplaceable_waits(const std::vector<Step>& steps, const sim::Trace& trace) {
+std::set<const Step*> irreplaceable_waits(const std::vector<Step>& steps, const sim::Trace& trace,
+                                          Seq last) {
     std::set<const Step*> found;
     StepSequence sequence(steps);
     const Step* latest = nullptr;
     Time now;
     int spare_events = 0;  // how many more a `wait` would let happen in this microsecond
     for (const Record& event : trace.records) {
+        if (last != 0 && event.seq > last) break;
         if (std::exchange(now, event.time) != event.time) spare_events = 1;
         if (!has_kind(event, TraceKind::step)) {
             if (may_be_queued(event, trace)) --spare_events;
@@ -102,9 +104,9 @@ std::set<const Step*> irreplaceable_waits(const std::vector<Step>& steps, const 
 
 // Returns the steps that stay as they are, with those that define the names in them.
 std::set<const Step*> verbatim_steps(const std::vector<Step>& steps, const sim::Trace& trace,
-                                     Loads loads) {
+                                     const Finding& failure, Loads loads) {
     std::set<const Step*> verbatim;
-    if (loads == Loads::kept) verbatim = irreplaceable_waits(steps, trace);
+    if (loads == Loads::kept) verbatim = irreplaceable_waits(steps, trace, failure.event);
     std::string later_words = " ";
     for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
         const std::string name = name_defined_by(step->action);
@@ -120,7 +122,7 @@ class RunWriter {
     RunWriter(const Scenario& scenario, const sim::Trace& trace, const Finding& failure,
               Loads loads)
         : steps_(scenario.steps),
-          verbatim_(verbatim_steps(scenario.steps, trace, loads)),
+          verbatim_(verbatim_steps(scenario.steps, trace, failure, loads)),
           trace_(trace),
           failure_(failure),
           loads_(loads),
