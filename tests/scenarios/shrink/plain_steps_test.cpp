@@ -69,11 +69,12 @@ TEST(PlainSteps, RepeatFaultsOfDisksAndDamagedMessages) {
     expect_exact_repetitions(parse("mutation rotten_log_truncated\n" + text, "test").value());
 }
 
-// Returns what has happened in a run, without the steps that have brought it about.
+// Returns what has happened in a run, without the steps and faults that have brought it about.
 auto events_in(const sim::Trace& trace) {
     std::vector<std::tuple<Time, sim::Kind, std::uint8_t, NodeId, NodeId, OperationId>> events;
     for (const sim::Record& event : trace.records)
-        if (!has_kind(event, kv::TraceKind::step))
+        if (!has_kind(event, kv::TraceKind::step) && event.kind != sim::Kind::fault_on &&
+            event.kind != sim::Kind::fault_off)
             events.emplace_back(event.time, event.kind, event.label, event.node, event.peer,
                                 event.op);
     return events;
