@@ -85,10 +85,8 @@ std::optional<BugMatch> BugList::match(const FailedRun& failed,
 }
 
 BugsByTitle BugList::accounting_for(const FailedRun& failed) const {
-    const Bugs bugs = fitting(failed.pattern);
-    if (failed.is_drawn && too_frequent(bugs) != nullptr) return {};
     BugsByTitle listing;
-    for (const KnownBug* bug : bugs)
+    for (const KnownBug* bug : fitting(failed.pattern))
         if (has_cause(failed.pattern, bug->cause) && lists_id(bug->cause, failed.finding.id))
             listing.emplace(bug->title, bug);
     return listing;

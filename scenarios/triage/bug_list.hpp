@@ -55,8 +55,8 @@ class BugList {
     std::optional<BugMatch> match(const FailedRun& failed,
                                   const std::function<bool()>& is_of_upgrade);
     // Returns the bugs that account for the whole failure: they fit it, and list its worst finding.
-    // Returns none for a failed step, whose ID says nothing about the run, or if a bug that fits
-    // has become too frequent.
+    // Returns none for a failed step, whose ID says nothing about the run. Other runs don't
+    // matter, so shards and a resumed search agree.
     BugsByTitle accounting_for(const FailedRun& failed) const;
     // Counts the failure for these bugs. REQUIRES: the failures of one run come together.
     void add_sighting(const FailedRun& failed, const BugMatch& match);

@@ -136,7 +136,8 @@ int explore_command(const Words& words) {
         .usage = "usage: whitewater explore [OPTION]... [FILE|DIR]...",
         .about =
             "Fuzzes a Raft by running scenarios with many seeds on all cores. Failures are grouped "
-            "by ID, and the first in each group is shrunk and saved in a failure folder. With "
+            "by ID, and the first in each group is saved in a failure folder. It is shrunk after "
+            "the search, unless it matches a listed bug of an unchanged library. With "
             "--swarm, the scenarios are generated at random, so no FILE is needed. Inside a "
             "project, it builds and tests the project's Raft.\n" +
             std::string(about_names),

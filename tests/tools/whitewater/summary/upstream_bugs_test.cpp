@@ -89,7 +89,7 @@ TEST(UpstreamBugs, AreExpectedOnlyOfTheUnchangedRelease) {
         EXPECT_TRUE(bugs_of_unchanged_release(search_of_etcd(more)).is_empty()) << more;
 }
 
-TEST(UpstreamBugs, HideNoFailureThatDiffersOrIsTooFrequent) {
+TEST(UpstreamBugs, HideNoFailureThatDiffers) {
     const Plan plan = search_of_etcd();
     Summary summary(plan);
     summary.expect_bugs(bugs_of_unchanged_release(plan));
@@ -120,8 +120,9 @@ TEST(UpstreamBugs, HideNoFailureThatDiffersOrIsTooFrequent) {
                   .size(),
               2U);
 
+    // Otherwise, `merge` would expect a shrunk scenario that no shard has made.
     for (std::uint64_t seed = 3; seed < 20; ++seed) add(seed, {"option storage async"});
-    EXPECT_TRUE(summary.expected_bugs_of(listed).empty());
+    EXPECT_EQ(summary.expected_bugs_of(listed).size(), 1U);
 }
 
 // The parser refuses an ingredient that doesn't exist.

@@ -2,6 +2,7 @@
 #include "tools/whitewater/campaign/summarize/causes.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 
@@ -36,15 +37,12 @@ std::vector<scenarios::RunList> runs_of(const std::vector<FoundCause>& causes) {
     return groups;
 }
 
-// Divides the runs by the titles of the expected bugs that they match. Such a bug's example isn't
+// Returns the runs that match no expected bug, and those that do. Such a bug's example isn't
 // shrunk, so its group would otherwise take all runs with its symptom, and hide a new bug.
-std::map<std::string, RunList> by_expected_bugs(const RunList& runs, const Summary& summary) {
-    std::map<std::string, RunList> lists;
-    for (const FailedRun* run : runs) {
-        std::string titles;
-        for (const SimilarBug& bug : summary.expected_bugs_of(*run)) titles += bug.title + '\n';
-        lists[titles].push_back(run);
-    }
+std::array<RunList, 2> unexpected_and_expected(const RunList& runs, const Summary& summary) {
+    std::array<RunList, 2> lists;
+    for (const FailedRun* run : runs)
+        lists[summary.expected_bugs_of(*run).empty() ? 0 : 1].push_back(run);
     return lists;
 }
 
@@ -102,7 +100,7 @@ std::vector<FoundCause> causes_in(Summary& summary, const ExampleFolder& folder_
         return shrunk_ingredients(folder, run.pattern.symptom);
     };
     std::vector<FoundCause> causes;
-    for (const auto& [titles, alike] : by_expected_bugs(runs, summary))
+    for (const RunList& alike : unexpected_and_expected(runs, summary))
         for (scenarios::CauseGroup& group : scenarios::group_by_cause(alike, shrink)) {
             // The cause's rate is measured against the runs of all random scenarios.
             for (std::size_t i = 0; i < summary.plan().scenarios.size(); ++i)

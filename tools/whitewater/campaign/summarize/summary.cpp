@@ -30,7 +30,6 @@ void Summary::add(const RunRecord& record) {
     total_.add(result, record.run.scenario);
     tallies_[record.run.scenario].add(result, record.run.scenario);
     for (const scenarios::FailedRun& failed : record.failures) add_failure(failed);
-    if (plan_.is_all_drawn(record.run.scenario)) expected_bugs_.count_random_run(record.failures);
     for (const std::string& fault : record.faults) ++faults_[fault];
     for (const std::string& feature : result.figures.worked) ++features_[feature];
     is_search_ |= record.is_of_search;

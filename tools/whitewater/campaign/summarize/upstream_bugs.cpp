@@ -70,7 +70,10 @@ scenarios::BugList bugs_of_unchanged_release(const Plan& plan) {
     const std::string adapter =
         "@" + std::filesystem::path(upstream_of(plan.raft_name)).filename().string();
     const Result<LibraryManifest> manifest = manifest_of(adapter);
-    if (!manifest) return scenarios::BugList();
+    // A kit's builder takes the release from a registry. An adapter's own builder links whatever
+    // is installed, and that may be a changed copy with the same version.
+    if (!manifest || manifest.value().builder.parent_path() == manifest.value().folder)
+        return scenarios::BugList();
     const scenarios::RaftSource release{
         .file = adapter, .version = std::string(without_v(manifest.value().version))};
     if (plan.raft_source != raft_words(release)) return scenarios::BugList();
