@@ -25,7 +25,7 @@ std::uint8_t address(NodeId id) {
 
 void encode(const Command& command, Bytes& out) {
     const std::uint64_t high = high_bits(command);
-    const std::size_t fixed = head_size + (high == 0 ? 0 : 8) + 3 * 4;
+    const std::size_t fixed = head_size + (high == 0 ? 0 : 8) + 3 * sizeof(std::uint32_t);
     FixedWriter to = appending(
         fixed + command.key.size() + command.argument.size() + command.expected.size(), out);
     const int marks = (command.is_transaction ? transaction_mark : 0) | (high == 0 ? 0 : wide_mark);

@@ -10,7 +10,7 @@ namespace whitewater::sim {
 namespace {
 
 // About 142 years, which is longer than any run. The limit keeps the arithmetic from overflowing.
-constexpr std::int64_t horizon = std::int64_t{1} << 52;
+constexpr std::int64_t farthest = std::int64_t{1} << 52;
 
 }  // namespace
 
@@ -35,14 +35,14 @@ LocalTime Clock::local(Time t) const {
 
 Time Clock::reaches(LocalTime deadline, Time now) const {
     if (deadline <= local(now)) return now;
-    if (is_frozen_ || deadline.us > horizon) return Time::never();
+    if (is_frozen_ || deadline.us > farthest) return Time::never();
     const std::int64_t needed = deadline.us - shown_.us;
     if (rate_ == Ratio::one) return {since_.us + needed};
     // Finds the smallest dt with dt * rate_ + fraction_ >= needed * 1'000'000, also in two parts.
     const std::int64_t whole = needed / rate_;
     const std::int64_t rest = (needed % rate_) * Ratio::one - fraction_;
     const std::int64_t rounded_up = rest <= 0 ? rest / rate_ : (rest + rate_ - 1) / rate_;
-    if (whole > horizon / Ratio::one) return Time::never();
+    if (whole > farthest / Ratio::one) return Time::never();
     return std::max(now, Time{since_.us + whole * Ratio::one + rounded_up});
 }
 
