@@ -420,7 +420,7 @@ class ApplicationGame {
         const std::uint32_t most =
             moment.action == answer ? 2 : draws["most"].any_of({2U, 5U, 12U});
         moment.nth = draws.between(1, most);
-        Crash crash = draws["how"].any_of<Crash>({{}, {CrashStyle::killed}});
+        auto crash = draws["how"].any_of<Crash>({{}, {CrashStyle::killed}});
         crash.at = moment;
         script_.crash(who, crash).just_in_case();
     }
