@@ -187,7 +187,7 @@ class RunWriter {
         }
         const Step& step = *steps_.next();
         steps_.take();
-        // The trace has the line of the text that was run, which a worker may have printed anew.
+        // Compare with the event's line: a worker may have reprinted and renumbered the steps.
         const bool has_failed =
             (failure_.verdict == Verdict::expectation || failure_.verdict == Verdict::liveness) &&
             event.a == static_cast<std::uint64_t>(failure_.where.line);
