@@ -86,25 +86,18 @@ bool starts_with_any(std::string_view path, const Folders& prefixes) {
 
 // Returns whether this standard header depends on the machine, so that no run may use it.
 bool depends_on_machine(std::string_view header) {
-    constexpr std::array<std::string_view, 17> headers = {
-        "atomic",       "barrier",   "clocale",  "condition_variable",
-        "csignal",      "cstdio",    "ctime",    "filesystem",
-        "fstream",      "future",    "iostream", "mutex",
-        "random",       "semaphore", "thread",   "unordered_map",
-        "unordered_set"};
-    return std::find(headers.begin(), headers.end(), header) != headers.end();
-}
-
-bool is_unsupported(std::string_view header) {
-    constexpr std::array<std::string_view, 6> unsupported = {
-        "coroutine", "expected", "format", "memory_resource", "ranges", "source_location"};
-    return std::find(unsupported.begin(), unsupported.end(), header) != unsupported.end();
+    constexpr auto headers = std::to_array<std::string_view>(
+        {"atomic",     "barrier", "clocale",       "condition_variable",
+         "csignal",    "cstdio",  "ctime",         "filesystem",
+         "fstream",    "future",  "iostream",      "latch",
+         "mutex",      "print",   "random",        "semaphore",
+         "stacktrace", "thread",  "unordered_map", "unordered_set"});
+    return std::ranges::contains(headers, header);
 }
 
 // Returns what is wrong with `#include <header>` in this file, or an empty string.
 std::string broken_by_system_header(std::string_view path, std::string_view header) {
-    if (is_unsupported(header))
-        return fmt::format("<{}> isn't supported by all our compilers", header);
+    if (header == "format") return "use fmt instead of <format>";
     const std::string_view layer = layer_of(path).folder;
     if (must_be_deterministic(path) && depends_on_machine(header))
         return fmt::format("{} must not include <{}>: a run depends only on its seed", layer,
@@ -138,7 +131,7 @@ std::string broken_by_own_header(std::string_view path, std::string_view header)
 
 Findings broken_dependencies(const SourceFile& file) {
     Findings findings;
-    if (!is_cpp(file.path) || layer_of(file.path).folder.empty()) return findings;
+    if (layer_of(file.path).folder.empty()) return findings;
     int number = 0;
     for (std::string_view line : lines_of(file.text)) {
         ++number;

@@ -19,8 +19,7 @@ bool is_left_out(const fs::path& folder) {
 }
 
 bool is_source(const fs::path& path) {
-    return is_cpp_or_java(path.string()) || path.extension() == ".scenario" ||
-           path.filename() == "CMakeLists.txt";
+    return path.extension() == ".cpp" || path.extension() == ".hpp";
 }
 
 }  // namespace
@@ -30,7 +29,6 @@ std::vector<SourceFile> project_files() {
     const auto add = [&](const std::string& path) {
         files.push_back({path, testing::read_project_file(path)});
     };
-    add("CMakeLists.txt");
     const fs::path root = testing::project_file("");
     for (const char* folder : {"sim", "raft", "kv", "scenarios", "tools", "tests"}) {
         fs::recursive_directory_iterator entry(root / folder);

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 namespace whitewater::source {
 
 std::string to_text(const Findings& findings) {
@@ -12,11 +10,6 @@ std::string to_text(const Findings& findings) {
     for (const Finding& finding : findings)
         text += fmt::format("{}:{}: {}\n", finding.path, finding.line, finding.message);
     return text;
-}
-
-int line_at(std::string_view text, std::size_t offset) {
-    const auto end = text.begin() + static_cast<std::ptrdiff_t>(std::min(offset, text.size()));
-    return 1 + static_cast<int>(std::count(text.begin(), end, '\n'));
 }
 
 std::vector<Word> words_of(std::string_view code) {
@@ -36,14 +29,6 @@ std::vector<Word> words_of(std::string_view code) {
         at = end;
     }
     return words;
-}
-
-bool is_cpp(std::string_view path) {
-    return path.ends_with(".cpp") || path.ends_with(".hpp");
-}
-
-bool is_cpp_or_java(std::string_view path) {
-    return is_cpp(path) || path.ends_with(".java");
 }
 
 }  // namespace whitewater::source

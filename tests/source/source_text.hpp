@@ -26,9 +26,6 @@ using Findings = std::vector<Finding>;
 // Returns one line "path:line: message" per finding.
 std::string to_text(const Findings& findings);
 
-// Returns the number of the line with the character at `offset`, starting at 1.
-int line_at(std::string_view text, std::size_t offset);
-
 // A word of code: an identifier or keyword, with the namespaces written before it.
 struct Word {
     std::string name;       // "hash"
@@ -37,9 +34,6 @@ struct Word {
     int line = 0;
 };
 std::vector<Word> words_of(std::string_view code);
-
-bool is_cpp(std::string_view path);
-bool is_cpp_or_java(std::string_view path);
 
 // Returns all files that the rules check, sorted by path.
 std::vector<SourceFile> project_files();

@@ -1,9 +1,7 @@
-// Tests that code, prose, words, and functions are found correctly.
+// Tests that code, prose, and words are found correctly.
 #include "tests/source/source_text.hpp"
 
 #include <gtest/gtest.h>
-
-#include "tests/source/functions.hpp"
 
 namespace whitewater::source::source_text_test {
 namespace {
@@ -56,48 +54,6 @@ TEST(LinesOf, IgnoresAFinalNewline) {
     EXPECT_EQ(lines_of("").size(), 0U);
     EXPECT_EQ(lines_of("a\n\nb\n").size(), 3U);
     EXPECT_EQ(lines_of("a\n\nb").size(), 3U);
-}
-
-// Returns one line "first..last head" per function.
-std::string functions_in(std::string_view text) {
-    std::string found;
-    for (const Function& function : functions_of(code_of(text))) {
-        const std::string head = function.head.substr(0, function.head.find_last_not_of(" \n") + 1);
-        found += std::to_string(function.first_line) + ".." + std::to_string(function.last_line) +
-                 ' ' + head + '\n';
-    }
-    return found;
-}
-
-TEST(FunctionsOf, FindsFunctionsInNamespacesAndClasses) {
-    EXPECT_EQ(functions_in("namespace a {\n"
-                           "int x = 0;\n"
-                           "class B : public C<int> {\n"
-                           "    int y_{0};\n"
-                           "    int f() const {\n"
-                           "        if (y_) { return 1; }\n"
-                           "        return 2;\n"
-                           "    }\n"
-                           "};\n"
-                           "template <class T>\n"
-                           "void g(T t) {}\n"
-                           "}\n"),
-              "5..8 int f() const\n"
-              "10..11 template <class T>\nvoid g(T t)\n");
-}
-
-TEST(FunctionsOf, IncludesLambdasInTheFunctionAroundThem) {
-    EXPECT_EQ(functions_in("void f() {\n  g([](int x) {\n    return x;\n  });\n}\n"),
-              "1..5 void f()\n");
-}
-
-TEST(FunctionsOf, IgnoresInitializers) {
-    EXPECT_EQ(functions_in("constexpr int a[] = {\n1,\n2};\nenum class E { x };\n"), "");
-    EXPECT_EQ(functions_in("void f(Options o = {}) {\n}\n"), "1..2 void f(Options o =\n");
-}
-
-TEST(FunctionsOf, SurvivesAnUnbalancedBrace) {
-    EXPECT_EQ(functions_in("}\nvoid f() {"), "");
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
-// Finds words that would make a run depend on more than its seed, or on one compiler.
+// Finds words that would make a run depend on more than its seed, or that print unsafely.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 #include "tests/source/rules.hpp"
@@ -25,7 +26,6 @@ constexpr std::string_view threads = "a run uses one thread";
 constexpr std::string_view address = "addresses differ from run to run";
 constexpr std::string_view unsafe =
     "use tools/whitewater/support/output/print.hpp, which escapes text";
-constexpr std::string_view unsupported = "isn't supported by all our compilers";
 
 // Banned in sim, raft, kv, and scenarios/language.
 constexpr std::array deterministic = {
@@ -39,6 +39,8 @@ constexpr std::array deterministic = {
     Ban{Match::word, "srand", unkeyed},
     Ban{Match::qualified, "std::shuffle", unkeyed},
     Ban{Match::qualified, "std::sample", unkeyed},
+    Ban{Match::suffix, "ranges::shuffle", unkeyed},
+    Ban{Match::suffix, "ranges::sample", unkeyed},
     Ban{Match::word, "float", inexact},
     Ban{Match::word, "double", inexact},
     Ban{Match::word, "getenv", outside},
@@ -53,6 +55,7 @@ constexpr std::array deterministic = {
     Ban{Match::qualified, "std::time", outside},
     Ban{Match::qualified, "std::clock", outside},
     Ban{Match::qualified, "std::thread", threads},
+    Ban{Match::qualified, "std::jthread", threads},
     Ban{Match::qualified, "std::this_thread", threads},
     Ban{Match::qualified, "std::async", threads},
     Ban{Match::qualified, "std::mutex", threads},
@@ -66,6 +69,8 @@ constexpr std::array deterministic = {
 // Banned in the command line.
 constexpr std::array printing = {
     Ban{Match::qualified, "fmt::print", unsafe},
+    Ban{Match::qualified, "std::print", unsafe},
+    Ban{Match::qualified, "std::println", unsafe},
     Ban{Match::qualified, "std::cout", unsafe},
     Ban{Match::qualified, "std::cerr", unsafe},
     Ban{Match::qualified, "std::printf", unsafe},
@@ -77,18 +82,8 @@ constexpr std::array printing = {
 };
 
 // Banned in every file.
-constexpr std::array portable = {
-    Ban{Match::qualified, "std::ranges", unsupported},
-    Ban{Match::qualified, "std::views", unsupported},
-    Ban{Match::qualified, "std::format", unsupported},
-    Ban{Match::qualified, "std::source_location", unsupported},
-    Ban{Match::qualified, "std::pmr", unsupported},
-    Ban{Match::qualified, "std::expected", unsupported},
-    Ban{Match::qualified, "std::jthread", unsupported},
-    Ban{Match::word, "bit_cast", unsupported},
-    Ban{Match::word, "co_await", unsupported},
-    Ban{Match::word, "co_yield", unsupported},
-    Ban{Match::word, "co_return", unsupported},
+constexpr std::array everywhere = {
+    Ban{Match::qualified, "std::format", "use fmt::format"},
 };
 
 bool matches(const Ban& ban, const Word& word) {
@@ -98,7 +93,7 @@ bool matches(const Ban& ban, const Word& word) {
         case Match::prefix:
             return word.name.starts_with(ban.text);
         case Match::suffix:
-            return word.name.ends_with(ban.text);
+            return word.qualified.ends_with(ban.text);
         case Match::qualified:
             return word.qualified == ban.text;
     }
@@ -126,7 +121,8 @@ std::string_view first_argument(std::string_view code, std::size_t at) {
 }
 
 bool is_ordered_by_address(std::string_view code, const Word& word) {
-    if (word.qualified != "std::map" && word.qualified != "std::set") return false;
+    constexpr std::array sorted = {"std::map", "std::set", "std::flat_map", "std::flat_set"};
+    if (!std::ranges::contains(sorted, word.qualified)) return false;
     return first_argument(code, word.at + word.name.size()).ends_with('*');
 }
 
@@ -141,7 +137,6 @@ bool must_be_deterministic(std::string_view path) {
 
 Findings banned_words(const SourceFile& file) {
     Findings findings;
-    if (!is_cpp(file.path)) return findings;
     const std::string code = code_of(file.text);
     const auto judge = [&](const Word& word, const auto& bans) {
         for (const Ban& ban : bans)
@@ -150,7 +145,7 @@ Findings banned_words(const SourceFile& file) {
                     {file.path, word.line, fmt::format("'{}': {}", word.qualified, ban.reason)});
     };
     for (const Word& word : words_of(code)) {
-        judge(word, portable);
+        judge(word, everywhere);
         if (must_print_safely(file.path)) judge(word, printing);
         if (!must_be_deterministic(file.path)) continue;
         judge(word, deterministic);
