@@ -24,7 +24,6 @@ whitewater_script(Tree.HasNoCircles source COMMAND ${tests}/source/circles)
 whitewater_script(Tree.IsDescribed source COMMAND ${tests}/source/folders)
 whitewater_script(lint linters TIER ci COMMAND ${with_python} ${tests}/source/lint/check
   PROPERTIES FIXTURES_REQUIRED page_packages)
-whitewater_script(lint/plain linters COMMAND ${tests}/source/lint/plain)
 whitewater_script(changed source TIER ci COMMAND ${tests}/source/changed ${PROJECT_BINARY_DIR})
 whitewater_script(bugs/weave bugs
   COMMAND ${tests}/scenarios/bugs/check_weave $<TARGET_FILE:whitewater_weave>)

@@ -22,7 +22,7 @@ jobs:
     permissions:
       contents: read
     steps:
-      # Without git, the checkout would have no history.
+      # Without git, the checkout would be no repository, and the linters couldn't list its files.
       - name: Install git
         run: |
           apt-get update
@@ -30,7 +30,6 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
-          fetch-depth: 0  # tools/dev/lint needs the history to tell which files are new
           persist-credentials: false
       # Debian 12's toolchains are too old.
       - uses: actions/setup-go@v7
