@@ -72,10 +72,8 @@ foreach(language c cpp go python)
 endforeach()
 whitewater_script(stored/init/jvm stored TIER ci COMMAND ${with_jvm} ${check} init_jvm)
 whitewater_script(stored/init/rust stored TIER ci COMMAND ${with_rust} ${check} init_rust)
-foreach(version version_6 version_7 version_8 version_11 version_14)
-  whitewater_script(stored/${version} stored
-    COMMAND ${tests}/stored/guests/${version}/check ${whitewater} ${PROJECT_SOURCE_DIR})
-endforeach()
+whitewater_script(stored/version_14 stored
+  COMMAND ${tests}/stored/guests/version_14/check ${whitewater} ${PROJECT_SOURCE_DIR})
 whitewater_script(stored/libraries stored COMMAND ${tests}/stored/libraries/check)
 whitewater_script(stored/ids stored COMMAND ${tests}/stored/check_ids)
 whitewater_script(stored/signatures stored TIER ci

@@ -27,7 +27,7 @@ mkdir out bin
 ln -s "$program" bin/whitewater
 PATH=$copy/bin:$PATH
 if [[ -f programs/c/adapter.c ]]; then
-    cc -shared -fPIC -I programs/c -o solo.so programs/c/adapter.c || exit 2
+    cc -shared -fPIC -I "$checkout/raft/guest" -o solo.so programs/c/adapter.c || exit 2
 fi
 
 # Puts Go on the PATH if this part is chosen, or skips the test.
