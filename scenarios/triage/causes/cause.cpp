@@ -88,15 +88,12 @@ FailureCause cause_of(const FailurePattern& shrunk) {
         {{shrunk.symptom}, without_kind(shrunk.ingredients, IngredientKind::default_option)});
 }
 
-// Version 0.3 requires the two empty fields, and may read the same repository.
 std::string to_json(const FailureCause& cause) {
     return readable_json({{"format", folder_format_version},
                           {"symptoms", cause.symptoms},
-                          {"companions", Json::array()},
                           {"needs", cause.needs},
                           {"runs", cause.rate.runs},
                           {"of", cause.rate.total},
-                          {"extras", Json::object()},
                           {"later", cause.later},
                           {"shared", cause.shared}});
 }
