@@ -30,6 +30,9 @@ struct Source {
     bool is_of_failure = false;      // it was saved with a failure, and is read to repeat that
     bool has_storm_limit = false;    // a storm ended its saved run, and ends a repetition, too
 
+    // Returns true if a storm of events ends the scenario's run; see run/storm.hpp.
+    bool may_storm() const { return is_random || has_storm_limit; }
+
     friend bool operator==(const Source&, const Source&) { return true; }
 };
 

@@ -189,7 +189,7 @@ sim::Horizon RunLoop::horizon(Time end) const {
     if (const raft::Violation* broken = cluster_.first_property()) {
         horizon.time = std::min(end, broken->at + aftermath);
         horizon.events = std::min(horizon.events, broken->event + events_of_aftermath);
-    } else if (may_storm()) {
+    } else if (scenario_.source.may_storm()) {
         horizon.events = std::min(horizon.events, fewest_events_of_storm);
     }
     return horizon;
@@ -233,7 +233,7 @@ bool RunLoop::is_storm() {
     const std::uint64_t events = cluster_.world().recorder().last();
     if (events < fewest_events_of_storm) [[likely]]
         return false;
-    if (!may_storm()) return false;
+    if (!scenario_.source.may_storm()) return false;
     if (was_ended_by_storm(result_)) return true;
     const Time now = cluster_.world().now();
     const auto heartbeats = static_cast<std::uint64_t>(now.us / scenario_.setup.raft.heartbeat.us);

@@ -67,9 +67,6 @@ class RunLoop {
     bool is_aborted() const;
     bool has_failed() const;
     bool has_reached_limit();
-    bool may_storm() const {
-        return scenario_.source.is_random || scenario_.source.has_storm_limit;
-    }
     bool is_storm();
     bool is_finished();
     bool is_interrupted();

@@ -274,13 +274,13 @@ void make_freeze(FaultWords fault, Chain& chain) {
 }
 
 // Returns the links from one server, or to it.
-FromTo links_of_one(Chain& chain) {
+Links links_of_one(Chain& chain) {
     const Who server = chain.target(30);
     if (chain.happens(50)) return from_to(server, chain.all_servers());
     return from_to(chain.all_servers(), server);
 }
 
-FromTo all_links(const Chain& chain) {
+Links all_links(const Chain& chain) {
     return from_to(chain.all_servers(), chain.all_servers());
 }
 
@@ -326,7 +326,7 @@ void hold_rare(Chain& chain) {
 
 // Duplicates a fixed number of messages on each link, and never a share of them. If two stuck
 // servers answer each other without end, a share would make their messages grow exponentially.
-void repeat_next(const FromTo& links, Duration delay, Chain& chain) {
+void repeat_next(const Links& links, Duration delay, Chain& chain) {
     constexpr std::uint64_t messages_per_link = 3;
     const MessageKind kind = chain.happens(50) ? MessageKind::any : kind_of_message(chain);
     const Duration lasting = chain.time_of_freeze();
@@ -339,7 +339,7 @@ void repeat_next(const FromTo& links, Duration delay, Chain& chain) {
 
 // The cluster goes on unhindered, and gets the messages of the next operations again much later.
 void repeat_later(Chain& chain) {
-    const FromTo links = links_of_one(chain);
+    const Links links = links_of_one(chain);
     repeat_next(links, chain.time_of_freeze(), chain);
 }
 

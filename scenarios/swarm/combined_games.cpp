@@ -110,7 +110,7 @@ void depose_unnoticed(Script& script) {
     const NodeId old_leader = script.position.leader;
     const NodeSet others = script.servers() - NodeSet::of(old_leader);
     if (others.is_empty()) return;
-    const FromTo links = from_to(others, old_leader);
+    const Links links = from_to(others, old_leader);
     const Duration lasting = script.timeout() * 3;
     // In the partial variant, no reply is held, and the old leader loses only one follower.
     const bool is_partial = draws["partial"].one_in(4);

@@ -153,7 +153,7 @@ class ShortGame {
 
     NodeSet voters() const { return script_.position[leader_].voters; }
     NodeSet followers() const { return script_.position.followers_of(leader_); }
-    FromTo to_leader(NodeSet from) const { return from_to(from, leader_); }
+    Links to_leader(NodeSet from) const { return from_to(from, leader_); }
 
     void replace_leader() {
         script_.await_leader_among(others_, script_.timeout() * 4);

@@ -43,7 +43,7 @@ Who Who::without(Who others) const {
     return who;
 }
 
-FromTo from_to(Who from, Who to) {
+Links from_to(Who from, Who to) {
     return {std::move(from), std::move(to)};
 }
 
@@ -159,7 +159,7 @@ void StepWriter::await_role(Who who, Role role, Duration within) {
 void StepWriter::await_messages(Messages messages, Duration within) {
     MessageCount test{messages.kind,  {}, Comparison::greater_or_equal,
                       messages.count, {}, std::move(messages.since)};
-    if (messages.links) test.links = {messages.links->from, messages.links->to};
+    if (messages.links) test.links = std::move(*messages.links);
     await(std::move(test), within);
 }
 
@@ -178,29 +178,28 @@ FaultWords StepWriter::isolate(Who who) {
     return append_fault(Isolate{std::move(who), {}});
 }
 
-FaultWords StepWriter::cut(FromTo links) {
-    return append_fault(OnLinks{{std::move(links.from), std::move(links.to)}, Cut{}});
+FaultWords StepWriter::cut(Links links) {
+    return append_fault(OnLinks{std::move(links), Cut{}});
 }
 
-FaultWords StepWriter::slow(FromTo links, Duration by) {
-    return append_fault(OnLinks{{std::move(links.from), std::move(links.to)}, Slow{by}});
+FaultWords StepWriter::slow(Links links, Duration by) {
+    return append_fault(OnLinks{std::move(links), Slow{by}});
 }
 
 void StepWriter::heal() {
     append_fault(Heal{});
 }
 
-FaultWords StepWriter::disturb(MessageRule::Effect effect, MessageKind kind, FromTo links) {
-    return append_fault(OnLinks{.links = {std::move(links.from), std::move(links.to)},
-                                .fault = MessageRule{effect},
-                                .message_kind = kind});
+FaultWords StepWriter::disturb(MessageRule::Effect effect, MessageKind kind, Links links) {
+    return append_fault(
+        OnLinks{.links = std::move(links), .fault = MessageRule{effect}, .message_kind = kind});
 }
 
-FaultWords StepWriter::drop(MessageKind kind, FromTo links) {
+FaultWords StepWriter::drop(MessageKind kind, Links links) {
     return disturb(MessageRule::Effect::drop, kind, std::move(links));
 }
 
-FaultWords StepWriter::hold(MessageKind kind, FromTo links) {
+FaultWords StepWriter::hold(MessageKind kind, Links links) {
     return disturb(MessageRule::Effect::hold, kind, std::move(links));
 }
 
@@ -208,8 +207,8 @@ void StepWriter::release() {
     append_fault(Release{});
 }
 
-void StepWriter::release(MessageKind kind, FromTo links) {
-    append_fault(Release{kind, Links{std::move(links.from), std::move(links.to)}});
+void StepWriter::release(MessageKind kind, Links links) {
+    append_fault(Release{kind, std::move(links)});
 }
 
 Administration& StepWriter::request(Administration::Kind kind, Who who,

@@ -29,11 +29,7 @@ struct Who : Selector {
 };
 
 // "from A to B".
-struct FromTo {
-    Who from;
-    Who to;
-};
-FromTo from_to(Who from, Who to);
+Links from_to(Who from, Who to);
 
 // Adds the optional words to the latest step, which is a fault.
 class FaultWords {
@@ -96,7 +92,7 @@ class StepWriter {
     // "await messages KIND [from A to B] >= COUNT since NAME".
     struct Messages {
         MessageKind kind{};
-        std::optional<FromTo> links;
+        std::optional<Links> links;
         std::uint64_t count = 0;
         std::string since;
     };
@@ -109,15 +105,15 @@ class StepWriter {
 
     FaultWords partition(Who one_side, Who other_side);
     FaultWords isolate(Who who);
-    FaultWords cut(FromTo links);
-    FaultWords slow(FromTo links, Duration by);
+    FaultWords cut(Links links);
+    FaultWords slow(Links links, Duration by);
     void heal();
     // "drop KIND from A to B", and the other faults of messages.
-    FaultWords disturb(MessageRule::Effect effect, MessageKind kind, FromTo links);
-    FaultWords drop(MessageKind kind, FromTo links);
-    FaultWords hold(MessageKind kind, FromTo links);
+    FaultWords disturb(MessageRule::Effect effect, MessageKind kind, Links links);
+    FaultWords drop(MessageKind kind, Links links);
+    FaultWords hold(MessageKind kind, Links links);
     void release();
-    void release(MessageKind kind, FromTo links);
+    void release(MessageKind kind, Links links);
 
     // "add A for 1ms", and the other requests. The result is valid until the next step is added.
     Administration& request(Administration::Kind kind, Who who,

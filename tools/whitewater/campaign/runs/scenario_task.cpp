@@ -257,8 +257,7 @@ sim::Trace trace_in(const Bytes& binary) {
 // Writes a run as the input of a task, and reads it in the worker.
 
 Bytes encode_persistent_run(const scenarios::Scenario& scenario, const ScenarioTask& task) {
-    const bool has_storm_limit = scenario.source.is_random || scenario.source.has_storm_limit;
-    return serialized(print(scenario), scenario.source.file, has_storm_limit,
+    return serialized(print(scenario), scenario.source.file, scenario.source.may_storm(),
                       task.options.max_events, task.options.until, task.options.known,
                       task.is_recorded);
 }
