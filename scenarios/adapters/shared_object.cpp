@@ -49,6 +49,14 @@ Result<const ww_raft*> adapter_in(void* object, const std::string& file) {
             {"--raft"},
             file + ": WW_NEEDS_NEW_PROCESS works only for a program, with --raft-command",
             ""};
+    // Version 1 can't declare WW_NEEDS_NEW_IDS, so the harness might break what its Raft relies on.
+    if (raft->header_version == 1 && (raft->supports & WW_SUPPORTS_MEMBERSHIP) != 0)
+        return Diagnostic{
+            {"--raft"},
+            file +
+                ": version 1 of whitewater.h is too old for changes of members; build it again, "
+                "with WW_NEEDS_NEW_IDS if a removed server can't return",
+            ""};
     return raft;
 }
 

@@ -32,11 +32,9 @@ ww_save SaveStore::checked(ww_save change) {
           "there is no term {} with a vote for {}", Term{change.term}, change.voted_for);
     CHECK(std::max(change.first_index, change.compact_index) < number_limit,
           "an index is too high");
-    // Before version 5 of whitewater.h, `entry_count` was ignored if `first_index` was 0.
-    CHECK(change.first_index != 0 || change.entry_count == 0 ||
-              context_.adapter.functions().header_version < 5,
-          "there is no index 0; if your log begins there, add 1 to each index");
-    if (change.first_index == 0) change.entry_count = 0;
+    CHECK(change.first_index != 0 || change.entry_count == 0,
+          "there is no index 0; if your log begins there, add 1 to each index. To keep the log, "
+          "give no entries");
     for (const ww_entry& entry : std::span(change.entries, change.entry_count))
         CHECK(entry.kind != WW_WRAPPED_COMMAND || entry.tag <= entry.data.size,
               "a wrapped command of {} bytes can't begin with {} of your own", entry.data.size,

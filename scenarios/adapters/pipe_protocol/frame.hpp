@@ -127,20 +127,15 @@ class Hello {
         frame.list(quorums_, [&] {
             return ww_quorum{frame.short_number(), frame.short_number(), frame.short_number()};
         });
-        // A program that was built with an older header doesn't send the remaining fields.
-        if (raft_.header_version >= 6) raft_.files_option = keep_or_null(frame.text());
-        if (raft_.header_version >= 7) {
-            raft_.requests = frame.short_number();
-            raft_.operations = keep(frame.text());
-            raft_.min_heartbeats_per_election = frame.short_number();
-        }
-        if (raft_.header_version >= 11) {
-            raft_.checked_log = keep_or_null(frame.text());
-            raft_.checked_meta = keep_or_null(frame.text());
-            raft_.checked_snapshot = keep_or_null(frame.text());
-            raft_.rot_option = keep_or_null(frame.text());
-            raft_.save_errors_option = keep_or_null(frame.text());
-        }
+        raft_.files_option = keep_or_null(frame.text());
+        raft_.requests = frame.short_number();
+        raft_.operations = keep(frame.text());
+        raft_.min_heartbeats_per_election = frame.short_number();
+        raft_.checked_log = keep_or_null(frame.text());
+        raft_.checked_meta = keep_or_null(frame.text());
+        raft_.checked_snapshot = keep_or_null(frame.text());
+        raft_.rot_option = keep_or_null(frame.text());
+        raft_.save_errors_option = keep_or_null(frame.text());
         raft_.options = options_.data();
         raft_.option_count = static_cast<std::uint32_t>(options_.size());
         raft_.quorums = quorums_.data();

@@ -77,7 +77,6 @@ CommonGround::CommonGround(const Adapter& old_version, const Adapter& new_versio
     : old_version_(old_version), raft_(new_version.functions()) {
     const ww_raft& older = old_version.functions();
     raft_.struct_size = sizeof raft_;
-    raft_.header_version = std::min(raft_.header_version, older.header_version);
     raft_.supports = common_flags(raft_.supports, older.supports);
     raft_.needs |= older.needs;
     raft_.obeys &= older.obeys;

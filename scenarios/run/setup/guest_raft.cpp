@@ -220,10 +220,6 @@ bool GuestRaft::has(Feature feature) const {
     if (feature == Feature::majorities) return raft.quorum_count == 0;
     if (feature == Feature::files) return adapter_.has_files({});
     if (feature == Feature::rot) return !adapter_.has_files({}) || adapter_.detects_rot({});
-    // Version 1 of the header can't say WW_NEEDS_NEW_IDS. Its adapters were written for a harness
-    // that added a removed server again only with its disk: `wipe n1`, `remove n1`, and `add n1`
-    // wasn't applicable. etcd's raft panics in that scenario, and rightly so.
-    if (feature == Feature::replacement && raft.header_version == 1) return false;
     // Only the logs show when the old vote of a wiped server can no longer count.
     if (feature == Feature::replacement && adapter_.supports(WW_HIDDEN_LOG)) return false;
     for (const Declaration& each : declarations) {
@@ -330,7 +326,6 @@ std::set<Setting> GuestRaft::fixed_settings() const {
     for (const SettingRow& row : setting_rows())
         for (const std::optional<Feature> need : {row.uses.guests.need, row.uses.guests.if_off})
             if (need && !has(*need)) fixed.insert(row.setting);
-    fixed.erase(Setting::raft_keep);  // adapters of version 1 get it, but can't declare it
     return fixed;
 }
 

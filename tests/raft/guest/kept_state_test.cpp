@@ -214,6 +214,17 @@ TEST(GuestState, IsRefusedForAnIndexThatIsNotTheAppliedOne) {
     EXPECT_EQ(result.findings.front().id, "adapter.bad_argument");
 }
 
+TEST(GuestState, EntriesWithoutAnIndexAreRefused) {
+    Script script;
+    script.status.next_tick_us = 1'000;
+    script.step = [](ww_harness& harness, const ww_event&) {
+        save(harness, in_term(1), {noop(1)});
+    };
+    const RunResult result = run_alone(script, "wait 1s\n");
+    ASSERT_FALSE(result.findings.empty());
+    EXPECT_TRUE(result.findings.front().sentence.contains("To keep the log, give no entries"));
+}
+
 TEST(GuestState, AnEmptyCommandIsAFindingAndNoInternalError) {
     Script script;
     lead_alone(script, [](ww_harness&, std::uint64_t) {});

@@ -73,7 +73,7 @@ TEST(Requirements, ThreeVotersRuleOutOneAndTwo) {
         ASSERT_EQ(guest.obstacle(random_scenario(seed, swarm)), "") << seed;
 }
 
-TEST(AnAdapterOfVersionOne, GetsNoNewMachineWithAnOldId) {
+TEST(Requirements, AHiddenLogGetsNoNewMachineWithAnOldId) {
     ww_raft raft = declaring(all_changes | WW_SUPPORTS_PRE_VOTE | WW_SUPPORTS_CHECK_QUORUM);
     const std::string replaces = "wipe n2\nremove n2\nadd n2";
     // Here, only the run shows that the wiped server comes back.
@@ -82,10 +82,9 @@ TEST(AnAdapterOfVersionOne, GetsNoNewMachineWithAnOldId) {
     const auto is_refused = [&] {
         return exempt(run_as(raft, hidden)).find("needs.replacement") != std::string::npos;
     };
-    raft.header_version = 2;
     EXPECT_TRUE(runs(raft, replaces));
     EXPECT_FALSE(is_refused());
-    raft.header_version = 1;
+    raft.supports |= WW_HIDDEN_LOG;
     EXPECT_FALSE(runs(raft, replaces));
     EXPECT_TRUE(is_refused());
     EXPECT_TRUE(runs(raft, "remove n2\nadd n2"));
@@ -101,6 +100,7 @@ TEST(Settings, AreObeyedOrNamed) {
     EXPECT_EQ(exempt(run_as(raft, scenario)), "setting.inflight ");
     EXPECT_TRUE(GuestRaft(raft).fixed_settings().contains(Setting::raft_inflight));
     EXPECT_FALSE(GuestRaft(raft).fixed_settings().contains(Setting::raft_batch));
+    EXPECT_TRUE(GuestRaft(raft).fixed_settings().contains(Setting::raft_keep));
 }
 
 TEST(Settings, TellWhatTheRaftDoesOrElseWhatDemandsLess) {

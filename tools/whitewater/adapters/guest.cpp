@@ -67,8 +67,6 @@ ww_raft on_terms(const ww_raft& raft, Guest::Terms terms) {
     if (terms.saves_first) changed.needs |= WW_NEEDS_SAVES_FIRST;
     if (!terms.is_beyond_needs) return changed;
     changed.needs &= WW_NEEDS_SAVES_FIRST;
-    // Version 1 implies a need: see GuestRaft::has().
-    if (changed.header_version == 1) changed.header_version = 2;
     changed.min_election_timeout_ms = 0;
     changed.min_heartbeat_interval_ms = 0;
     return changed;

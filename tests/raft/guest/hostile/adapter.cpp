@@ -95,6 +95,9 @@ extern "C" const ww_raft* whitewater_raft() {
     static ww_raft raft{};
     raft.struct_size = sizeof raft;
     raft.header_version = goes_wrong("newer header") ? WW_HEADER_VERSION + 1 : WW_HEADER_VERSION;
+    if (goes_wrong("first header") || goes_wrong("first header with members"))
+        raft.header_version = 1;
+    raft.supports = goes_wrong("first header with members") ? WW_SUPPORTS_MEMBERSHIP : 0;
     raft.name = "hostile";
     static const ww_option options[] = {{"storage", "sync async"}, {"cache", "off on"}};
     raft.options = options;

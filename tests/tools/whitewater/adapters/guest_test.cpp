@@ -61,6 +61,13 @@ TEST(HostileGuest, IsRefusedIfItsHeaderIsNewer) {
     EXPECT_NE(result.err.find("version 16 of whitewater.h"), std::string::npos) << result.err;
 }
 
+TEST(HostileGuest, IsRefusedIfItsHeaderCannotDeclareItsNeeds) {
+    const CommandResult result = run_hostile("first header with members");
+    EXPECT_EQ(result.code, 2);
+    EXPECT_NE(result.err.find("build it again"), std::string::npos) << result.err;
+    EXPECT_EQ(run_hostile("first header").code, 4);  // it runs, and elects nobody
+}
+
 TEST(HostileGuest, MustBeASharedObjectWithAnAdapter) {
     EXPECT_EQ(run_with({"--raft", "/no/such/file.so"}).code, 2);
     EXPECT_EQ(run_with({"--raft", testing::project_file("README.md")}).code, 2);

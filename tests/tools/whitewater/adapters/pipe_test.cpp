@@ -99,6 +99,7 @@ TEST(Pipe, RefusesABadHello) {
     const std::pair<std::string, const char*> cases[] = {
         {"write('H', 1, 'mine', '', 1024 + 2048)", "only one of WW_SUPPORTS_PRE_VOTE"},
         {"write('H', 1, 'mine', '', 0, 0, 0, 0, 99, 0, 0, [], [], 7)", "use a newer Whitewater"},
+        {"write('H', 1, 'mine', '', 0, 0, 0, 0, 2, 0, 0, [], [], 'disk')", "files_option needs"},
         {"print('starting up')", "wrote \"starting up\" to its standard output"}};
     for (const auto& [hello, words] : cases) {
         const CommandResult result = result_of(

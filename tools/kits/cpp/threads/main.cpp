@@ -111,6 +111,8 @@ Pace pace_for(const Raft& description, const ww_start& start) {
 // Introduces the adapter to Whitewater, boots one server, and answers frames until the pipe closes.
 // 'E' brings an event, 'V' asks to save the coverage, and 'W' asks where threads wait forever.
 [[noreturn]] void serve(const ww_raft& raft) {
+    if (raft.header_version < 14)  // its structs are shorter than those that the kit reads
+        exit_program("the adapter was built with an older whitewater.h; include the kit's own");
     if (raft.quorum_count != 0) exit_program("with threads, the kit has no quorums");
     if ((raft.supports & WW_SUPPORTS_SAVE_ERRORS) != 0)
         exit_program("with threads, errors of the disk need WW_SUPPORTS_FILES");

@@ -1,7 +1,5 @@
 // Turns events into jobs for threads, and lets a save block only the thread that makes it.
 #include <algorithm>
-#include <cstddef>
-#include <cstring>
 #include <thread>
 #include <threads/disk/syncs.hpp>
 #include <threads/endings.hpp>
@@ -13,31 +11,19 @@
 
 namespace ww::threads {
 
-namespace {
-
-// Returns a copy with all fields. Before version 14, a ww_save ended before `snapshot_members`.
-ww_save complete(const ww_save* given) {
-    if (given->struct_size >= sizeof(ww_save)) return *given;
-    ww_save whole{};
-    std::memcpy(&whole, given, offsetof(ww_save, snapshot_members));
-    return whole;
-}
-
-}  // namespace
-
 // Starts the server in a thread, and runs all threads until they block. The server gets the harness
 // `inner_`, which passes saves, messages, and commands through this class on their way to `outer_`.
 ThreadedServer::ThreadedServer(const ww_raft& raft, const ww_harness& harness,
                                const ww_start& start)
     : raft_(raft), outer_(harness), inner_{harness, this}, starting_(harness, start) {
     inner_.save = [](ww_harness* self, const ww_save* save) {
-        static_cast<Harness*>(self)->server->save(complete(save));
+        static_cast<Harness*>(self)->server->save(*save);
     };
     inner_.recovered = [](ww_harness* self, const ww_save* found) {
-        static_cast<Harness*>(self)->server->recovered(complete(found));
+        static_cast<Harness*>(self)->server->recovered(*found);
     };
     inner_.intend = [](ww_harness* self, const ww_save* change) {
-        static_cast<Harness*>(self)->server->intend(complete(change));
+        static_cast<Harness*>(self)->server->intend(*change);
     };
     // Whitewater only notes these two, so the threads must not go on until the event's end.
     inner_.halt = [](ww_harness*, const char* reason) { halt(reason); };
