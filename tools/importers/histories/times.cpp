@@ -3,12 +3,83 @@
 
 #include <algorithm>
 #include <chrono>
+#include <sstream>
 #include <string>
 
 #include "kv/linearizability/recorded/datum.hpp"
 #include "tools/importers/histories/log_builder.hpp"
 
 namespace whitewater::linearizability {
+
+namespace {
+
+using UtcMinute = std::chrono::sys_time<std::chrono::minutes>;
+
+// Reads a minute such as "2026-03-01T10:00" with an offset such as "+01:00", "+0100", "+01", or "".
+std::optional<UtcMinute> parse_minute(std::string_view minute, std::string_view zone) {
+    std::string text(minute);
+    std::ranges::replace(text, '/', '-');
+    std::ranges::replace_if(text, [](char c) { return c == ' ' || c == 't'; }, 'T');
+    static std::istringstream stream;
+    stream.clear();
+    stream.str(std::move(text.append(zone.empty() ? "+00" : zone)));
+    UtcMinute time;
+    std::chrono::minutes offset{};
+    // Not %R, with which GCC 16 accepts the minute 60.
+    stream >> std::chrono::parse(zone.contains(':') ? "%FT%H:%M%Ez" : "%FT%H:%M%z", time, offset);
+    if (!stream || stream.peek() != std::istringstream::traits_type::eof()) return std::nullopt;
+    // The parser accepts any offset, even +99:99. RFC 3339 allows up to 23:59.
+    const bool has_too_many_minutes = zone.size() > 3 && zone[zone.size() - 2] > '5';
+    if (has_too_many_minutes || abs(offset) >= std::chrono::days(1)) return std::nullopt;
+    return time;
+}
+
+// Does the same, but remembers its latest answer. Streams are slow, and most times in a file have
+// the minute of the time before them.
+std::optional<UtcMinute> utc_minute(std::string_view minute, std::string_view zone) {
+    static struct {
+        std::string minute;
+        std::string zone;
+        std::optional<UtcMinute> time;
+    } latest;
+    if (minute != latest.minute || zone != latest.zone)
+        latest = {std::string(minute), std::string(zone), parse_minute(minute, zone)};
+    return latest.time;
+}
+
+// Removes seconds such as ":07.25" from the start of `text`, and returns them as microseconds.
+// They are optional. The standard parser takes no comma, and only a fixed number of decimals.
+std::optional<std::int64_t> take_seconds(std::string_view& text) {
+    if (!text.starts_with(':')) return 0;
+    const std::optional<unsigned> seconds = whole_number<unsigned>(text.substr(1, 2));
+    // A leap second has the number 60.
+    if (text.size() < 3 || !seconds || *seconds > 60) return std::nullopt;
+    text.remove_prefix(3);
+    std::int64_t time = std::int64_t{*seconds} * 1'000'000;
+    if (!text.starts_with('.') && !text.starts_with(',')) return time;
+    text.remove_prefix(1);
+    for (std::int64_t unit = 100'000; !text.empty() && is_digit(text[0]); unit /= 10) {
+        time += (text[0] - '0') * unit;
+        text.remove_prefix(1);
+    }
+    return time;
+}
+
+// Removes the zone from the start of `text`, and returns its offset, or "" for UTC.
+std::string_view take_zone(std::string_view& text) {
+    if (text.starts_with(' ')) text.remove_prefix(1);
+    if (!text.starts_with('+') && !text.starts_with('-')) {
+        if (text.starts_with('Z') || text.starts_with('z')) text.remove_prefix(1);
+        return "";
+    }
+    std::string_view zone = text.substr(0, std::string_view("+01:00").size());
+    zone = zone.substr(0, zone.find_first_not_of("0123456789:", 1));
+    if (zone.ends_with(':')) zone.remove_suffix(1);  // a log's message may follow after a colon
+    text.remove_prefix(zone.size());
+    return zone;
+}
+
+}  // namespace
 
 // Splits a time into a whole number and the digits of its fraction, so that times of any precision
 // can be compared without rounding. For a date, the whole number counts microseconds.
@@ -41,41 +112,15 @@ std::optional<ExactTime> exact_time(const Datum& datum) {
 // Reads a date with a time of day, an optional fraction, and an optional zone from the start of
 // `text`, and returns the microseconds since 1970 in UTC. Returns nullopt if there is no such date.
 std::optional<std::int64_t> take_date(std::string_view& text) {
-    const auto skip = [&text](std::string_view characters) {
-        const bool is_there = !text.empty() && characters.find(text[0]) != std::string_view::npos;
-        text.remove_prefix(is_there ? 1 : 0);
-        return is_there;
-    };
-    const auto has_digit = [&text] { return !text.empty() && is_digit(text[0]); };
-    const auto read = [&](unsigned& number, int digits) {
-        for (number = 0; digits > 0 && has_digit(); --digits, text.remove_prefix(1))
-            number = number * 10 + static_cast<unsigned>(text[0] - '0');
-        return digits == 0;
-    };
-    unsigned year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0;
-    if (!(read(year, 4) && skip("-/") && read(month, 2) && skip("-/") && read(day, 2) &&
-          skip("Tt ") && read(hour, 2) && skip(":") && read(minute, 2) && skip(":") &&
-          read(second, 2)))
-        return std::nullopt;
-    const auto date = std::chrono::year(static_cast<int>(year)) / std::chrono::month(month) /
-                      std::chrono::day(day);
-    // A leap second has the number 60.
-    if (!date.ok() || year < 1970 || year > 2199 || hour > 23 || minute > 59 || second > 60)
-        return std::nullopt;
-    const std::int64_t days = std::chrono::sys_days(date).time_since_epoch().count();
-    std::int64_t time = (((days * 24 + hour) * 60 + minute) * 60 + second) * 1'000'000;
-    if (skip(".,"))
-        for (std::int64_t unit = 100'000; has_digit(); unit /= 10, text.remove_prefix(1))
-            time += (text[0] - '0') * unit;
-    skip(" ");
-    // A zone such as +01:00 is ahead of UTC, so its offset is subtracted.
-    const std::int64_t minute_of_zone = text.starts_with('-') ? 60'000'000 : -60'000'000;
-    if (skip("Zz") || !skip("+-")) return time;
-    if (!read(hour, 2)) return std::nullopt;
-    skip(":");
-    // The minutes are optional: after "+01", read() sets them to 0.
-    read(minute, 2);
-    return time + (hour * 60 + minute) * minute_of_zone;
+    constexpr std::size_t up_to_minutes = std::string_view("2026-03-01T10:00").size();
+    if (text.size() < up_to_minutes || (text[4] != '-' && text[4] != '/')) return std::nullopt;
+    const std::string_view minute = text.substr(0, up_to_minutes);
+    if (minute < "1970" || minute >= "2200") return std::nullopt;
+    text.remove_prefix(up_to_minutes);
+    const std::optional<std::int64_t> microseconds = take_seconds(text);
+    const std::optional<UtcMinute> time = utc_minute(minute, take_zone(text));
+    if (!time || !microseconds) return std::nullopt;
+    return std::chrono::microseconds(time->time_since_epoch()).count() + *microseconds;
 }
 
 }  // namespace whitewater::linearizability

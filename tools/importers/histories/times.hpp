@@ -15,6 +15,7 @@ std::optional<ExactTime> exact_time(const Datum& datum);
 
 // Returns the microseconds since 1970 of a time such as 2026-03-01T10:00:00.25+01:00, and removes
 // it from the start of `text`. Without a zone, it is in UTC. The year must be from 1970 to 2199.
+// The seconds are optional. REQUIRES: no other thread reads a date meanwhile.
 std::optional<std::int64_t> take_date(std::string_view& text);
 
 // Returns the microseconds since 1970 if the whole text is a date for take_date(); else nullopt.

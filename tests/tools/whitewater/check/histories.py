@@ -31,6 +31,13 @@ class Operations(CheckTest):
             self.expect(code, json_lines(put, GET | {"start": start, "end": "2026-03-02 00:00:00"}),
                         "--ignore zones")
 
+    def test_a_date_without_seconds_keeps_its_zone(self) -> None:
+        table = ("client,op,key,value,start,end\n1,put,x,a,2031-07-09T08:14Z,2031-07-09T08:15:30Z\n"
+                 "2,get,x,,{},2031-07-09T08:17:01Z\n")
+        self.expect(PASSED, table.format("2031-07-09T10:15+02:00"))
+        self.expect(NOT_LINEARIZABLE, table.format("2031-07-09T10:16+02:00"))
+        self.expect(REFUSED, table.format("2031-07-09T10:16+24:00"), says="can't be read as a time")
+
     def test_every_digit_of_a_time_counts(self) -> None:
         for form in ["2026-03-01T10:00:00.000000{}Z", "2026-03-01T10:00:00.0000000000000{}+01:00",
                      "1772359200.000000{}", "1772359200000000.{}", "1.77235920000000000{}e9"]:

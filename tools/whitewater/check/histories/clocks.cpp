@@ -182,8 +182,8 @@ std::string_view unit_since_1970(std::int64_t number) {
 
 // Returns the zone of a date: "+0100" for +01:00, "+0000" for Z, and "" if it has none.
 std::string zone_of(std::string_view date) {
-    constexpr std::size_t up_to_seconds = std::string_view("2026-03-01T10:00:00").size();
-    const std::size_t start = date.find_first_of("Zz+-", up_to_seconds);
+    constexpr std::size_t up_to_minutes = std::string_view("2026-03-01T10:00").size();
+    const std::size_t start = date.find_first_of("Zz+-", up_to_minutes);
     if (start == std::string_view::npos) return "";
     if (date[start] != '+' && date[start] != '-') return "+0000";
     std::string zone(date.substr(start));
