@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <csignal>
-#include <cstdio>
 #include <cstdlib>
 #include <map>
 #include <nlohmann/json.hpp>
@@ -15,6 +14,7 @@
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/language/applicability.hpp"
 #include "scenarios/run/missing_features.hpp"
+#include "scenarios/run/real_files/processes.hpp"
 #include "scenarios/run/setup/options.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "scenarios/triage/project/project.hpp"
@@ -124,16 +124,6 @@ struct ProjectAdapter {
     scenarios::RaftSource source{};
 };
 
-// Returns the standard output of the command, or nullopt if it fails.
-std::optional<std::string> output_of_command(const std::string& command) {
-    FILE* const pipe = ::popen(command.c_str(), "r");  // NOLINT(cert-env33-c)
-    if (pipe == nullptr) return std::nullopt;
-    std::string output;
-    for (int byte = std::fgetc(pipe); byte != EOF; byte = std::fgetc(pipe))
-        output += static_cast<char>(byte);
-    return ::pclose(pipe) == 0 ? std::optional(output) : std::nullopt;
-}
-
 Result<ProjectAdapter> build_and_open(const std::string& file) {
     const Result<scenarios::Project> project = scenarios::read_project(file);
     if (!project) return project.errors();
@@ -146,7 +136,7 @@ Result<ProjectAdapter> build_and_open(const std::string& file) {
         fmt::format("{} kit adapter {}", scenarios::shell_word(program ? program : "whitewater"),
                     scenarios::shell_word(file));
     const nlohmann::json answer =
-        nlohmann::json::parse(output_of_command(command).value_or(""), nullptr, false);
+        nlohmann::json::parse(scenarios::output_of_command(command).value_or(""), nullptr, false);
     if (!answer.is_object())
         return Diagnostic{{file},
                           fmt::format("cannot build its Raft, because '{}' has failed; see the "

@@ -3,7 +3,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <spawn.h>
 #include <unistd.h>
 
 #include <array>
@@ -16,6 +15,7 @@
 #include <string>
 
 #include "raft/interface/consensus.hpp"
+#include "scenarios/run/real_files/processes.hpp"
 #include "sim/base/check.hpp"
 
 namespace whitewater::scenarios {
@@ -50,34 +50,21 @@ std::filesystem::path parent_of_scratch() {
 // SIGKILL, and none can be trusted after a segfault, so the shell waits until the kernel closes our
 // end of a pipe. It has its own session, which Ctrl-C doesn't reach. The guest may outlive us by a
 // moment and create one more file, so a failed removal is repeated.
-void remove_when_process_ends(std::string prefix) {
+void remove_when_process_ends(const std::string& prefix) {
     std::array<int, 2> ends{};
     if (pipe2(ends.data(), O_CLOEXEC) != 0) throw_scratch_error(prefix, errno);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_adddup2(&files, ends[0], STDIN_FILENO);
-    posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-    posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
-    std::string shell = "/bin/sh";
-    std::string flag = "-c";
+    const std::string shell = "/bin/sh";
     // `prefix` becomes $0, and "??????" matches the six characters that mkdtemp() appends.
-    std::string script =
+    const std::string script =
         R"(trap '' HUP INT TERM; read -r _; rm -rf "$0"?????? || { sleep 1; rm -rf "$0"??????; })";
-    // Both arrays end with a null pointer. posix_spawn() takes char*, so the words are strings.
-    const std::array<char*, 5> words{shell.data(), flag.data(), script.data(), prefix.data()};
-    const std::array<char*, 1> environment{};
-    const int error =
-        posix_spawn(nullptr, shell.c_str(), &files, &attributes, words.data(), environment.data());
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&files);
+    const std::array<char*, 1> no_variables{};
+    const auto process =
+        start_detached({shell, "-c", script, prefix}, {.input = ends[0]}, no_variables.data());
     close(ends[0]);
     // The writing end stays open on purpose. Closing it would start the removal.
-    if (error == 0) return;
+    if (process) return;
     close(ends[1]);
-    throw_scratch_error(shell, error);
+    throw_scratch_error(shell, process.error());
 }
 
 // Returns the path prefix of this process's folders. It has a random part, because containers may

@@ -1,7 +1,6 @@
 // Starts, finds, asks, and signals the servers of a local cluster.
 #include "tools/server/commands/local_cluster.hpp"
 
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -10,6 +9,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
+#include "scenarios/run/real_files/processes.hpp"
 #include "tools/server/disk/data_directory.hpp"
 #include "tools/server/etcd/translation.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -97,27 +97,12 @@ pid_t LocalCluster::spawn(NodeId server) const {
                 std::to_string(server.value),
                 "--partition-file",
                 fs::absolute(folder_ / "partition")};
-    std::vector<char*> arguments;
-    for (std::string& word : words) arguments.push_back(word.data());
-    arguments.push_back(nullptr);
     const Descriptor log(log_of(server), O_WRONLY | O_CREAT | O_APPEND);
-    posix_spawn_file_actions_t files;
-    posix_spawn_file_actions_init(&files);
-    posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    posix_spawn_file_actions_adddup2(&files, log.number(), STDOUT_FILENO);
-    posix_spawn_file_actions_adddup2(&files, log.number(), STDERR_FILENO);
-    posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-    posix_spawnattr_t attributes;
-    posix_spawnattr_init(&attributes);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
-    pid_t process = 0;
-    const int error =
-        posix_spawn(&process, arguments.front(), &files, &attributes, arguments.data(), environ);
-    posix_spawnattr_destroy(&attributes);
-    posix_spawn_file_actions_destroy(&files);
-    if (error != 0)
-        throw std::system_error(error, std::generic_category(), "cannot start a server");
-    return process;
+    const auto process =
+        scenarios::start_detached(std::move(words), {.output = log.number()}, environ);
+    if (!process)
+        throw std::system_error(process.error(), std::generic_category(), "cannot start a server");
+    return *process;
 }
 
 Diagnostic LocalCluster::failure_of(NodeId server) const {

@@ -3,24 +3,15 @@
 
 #include <fmt/format.h>
 
-#include <array>
-#include <cstdio>
-
+#include "scenarios/run/real_files/processes.hpp"
 #include "tools/whitewater/support/output/text_lines.hpp"
 
 namespace whitewater::tools {
 
 std::optional<std::string> command_output_in(const std::filesystem::path& folder,
                                              const std::string& command) {
-    const std::string whole = fmt::format("cd {} && {} < /dev/null", shell_word(folder), command);
-    FILE* pipe = ::popen(whole.c_str(), "re");
-    if (pipe == nullptr) return std::nullopt;
-    std::string output;
-    std::array<char, 4096> part{};
-    while (const std::size_t size = std::fread(part.data(), 1, part.size(), pipe))
-        output.append(part.data(), size);
-    if (::pclose(pipe) != 0) return std::nullopt;
-    return output;
+    return scenarios::output_of_command(
+        fmt::format("cd {} && {} < /dev/null", shell_word(folder), command));
 }
 
 std::optional<std::string> git_output(const std::filesystem::path& folder,
