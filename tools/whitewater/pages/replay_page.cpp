@@ -1,7 +1,8 @@
 // Fills the template of the replay page, which tools/page/ui builds.
 #include "tools/whitewater/pages/replay_page.hpp"
 
-#include <cstdint>
+#include <boost/archive/iterators/base64_from_binary.hpp>
+#include <boost/archive/iterators/transform_width.hpp>
 
 #include "sim/base/check.hpp"
 
@@ -27,19 +28,10 @@ void fill(std::string& page, std::string_view mark, std::string_view with) {
 }  // namespace
 
 std::string base64(std::string_view bytes) {
-    constexpr std::string_view digits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string text;
-    text.reserve((bytes.size() + 2) / 3 * 4);
-    for (std::size_t at = 0; at < bytes.size(); at += 3) {
-        std::uint32_t word = 0;
-        for (std::size_t i = 0; i < 3; ++i)
-            word = word << 8 |
-                   (at + i < bytes.size() ? static_cast<unsigned char>(bytes[at + i]) : 0U);
-        const std::size_t used = std::min<std::size_t>(3, bytes.size() - at);
-        for (std::size_t i = 0; i < 4; ++i)
-            text += i <= used ? digits[word >> (18 - 6 * i) & 63] : '=';
-    }
+    using namespace boost::archive::iterators;
+    using Digits = base64_from_binary<transform_width<const char*, 6, 8>>;
+    std::string text(Digits(bytes.data()), Digits(bytes.data() + bytes.size()));
+    text.resize((bytes.size() + 2) / 3 * 4, '=');
     return text;
 }
 
