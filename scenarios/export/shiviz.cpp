@@ -78,12 +78,8 @@ std::string one_word(std::string_view name) {
 
 // Replaces U+2028 and U+2029 with spaces. JavaScript ends lines there, so ShiViz could take the
 // rest of a text for another event.
-std::string one_line(std::string text) {
-    for (const std::string_view separator : {"\xE2\x80\xA8", "\xE2\x80\xA9"})
-        for (std::size_t position = text.find(separator); position != std::string::npos;
-             position = text.find(separator, position))
-            text.replace(position, separator.size(), "   ");
-    return text;
+std::string one_line(std::string_view text) {
+    return replace_all(replace_all(text, "\xE2\x80\xA8", "   "), "\xE2\x80\xA9", "   ");
 }
 
 }  // namespace

@@ -2,13 +2,13 @@
 #include "scenarios/report/verdict_file.hpp"
 
 #include <filesystem>
-#include <sstream>
 #include <stdexcept>
 
 #include "raft/invariants/safety/findings.hpp"
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/run/storm.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -23,9 +23,8 @@ nlohmann::ordered_json source_json(const RaftSource& source, const std::string& 
     for (const std::string& path : {source.file, source.checkout})
         if (std::filesystem::exists(path, ignored_error))
             files.push_back(path);  // @etcd is no file
-    std::istringstream words(source.command);
-    for (std::string word; words >> word;)
-        if (std::filesystem::is_regular_file(word, ignored_error)) files.push_back(word);
+    for (const std::string_view word : parts_between(source.command))
+        if (std::filesystem::is_regular_file(word, ignored_error)) files.emplace_back(word);
     const std::filesystem::path here = std::filesystem::current_path(ignored_error);
     nlohmann::ordered_json json;
     // A source has a file or a command, so one of the two strings is empty.

@@ -19,10 +19,7 @@ constexpr std::size_t width = 100;
 std::string comment(std::string_view text) {
     std::string lines;
     std::size_t length = width;  // of the current line
-    while (!text.empty()) {
-        const std::string_view word = text.substr(0, text.find_first_of(" \n"));
-        text.remove_prefix(std::min(text.size(), word.size() + 1));
-        if (word.empty()) continue;
+    for (const std::string_view word : parts_between(text, " \n")) {
         const bool fits = length + 1 + word.size() <= width;
         if (!fits && !lines.empty()) lines += '\n';
         lines += fits ? " " : "# ";

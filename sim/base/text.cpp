@@ -104,6 +104,26 @@ std::string_view trimmed(std::string_view text) {
     return trimmed_left(text.substr(0, text.find_last_not_of(white_space) + 1));
 }
 
+std::vector<std::string_view> parts_between(std::string_view text, std::string_view separators) {
+    std::vector<std::string_view> parts;
+    while (!text.empty()) {
+        const std::string_view part = text.substr(0, text.find_first_of(separators));
+        if (!part.empty()) parts.push_back(part);
+        text.remove_prefix(std::min(part.size() + 1, text.size()));
+    }
+    return parts;
+}
+
+std::string replace_all(std::string_view text, std::string_view from, std::string_view to) {
+    std::string result;
+    for (std::size_t found = 0; (found = text.find(from)) != std::string_view::npos;) {
+        result.append(text.substr(0, found)).append(to);
+        text.remove_prefix(found + from.size());
+    }
+    result += text;
+    return result;
+}
+
 std::uint32_t code_point(std::string_view character) {
     const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(character[i]); };
     if (character.size() == 1) return byte(0);

@@ -114,6 +114,13 @@ inline std::vector<std::string_view> lines_of(std::string_view text) {
     return lines;
 }
 
+// Returns views of the nonempty parts of `text` between any of the separators.
+std::vector<std::string_view> parts_between(std::string_view text,
+                                            std::string_view separators = " \t\n\v\f\r");
+
+// Returns `text` with `to` in place of each `from`. REQUIRES: `from` isn't empty.
+std::string replace_all(std::string_view text, std::string_view from, std::string_view to);
+
 // Returns the line without its digits. A library that retries logs the same line again and again,
 // and only its times and counters differ.
 inline std::string without_digits(std::string_view line) {

@@ -33,9 +33,7 @@ std::string shell_word(const std::string& word) {
 }
 
 std::string single_quoted(std::string_view text) {
-    std::string quoted = "'";
-    for (const char c : text) quoted += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    return quoted + "'";
+    return "'" + replace_all(text, "'", "'\\''") + "'";
 }
 
 std::string time_with_six_decimals(Time time) {

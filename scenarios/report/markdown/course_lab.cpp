@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <optional>
-#include <sstream>
 #include <string_view>
 
 #include "scenarios/report/saved/saved_lab_title.hpp"
 #include "scenarios/run/faults/injector.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -97,11 +97,9 @@ constexpr RuleOfPaper rules_of_paper[] = {
 };
 
 const RuleOfPaper* rule_of_paper_for(const std::string& id) {
-    for (const RuleOfPaper& row : rules_of_paper) {
-        std::istringstream beginnings(row.ids);
-        for (std::string beginning; beginnings >> beginning;)
+    for (const RuleOfPaper& row : rules_of_paper)
+        for (const std::string_view beginning : parts_between(row.ids))
             if (id.starts_with(beginning)) return &row;
-    }
     return nullptr;
 }
 

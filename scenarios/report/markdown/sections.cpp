@@ -16,6 +16,7 @@
 #include "scenarios/explain/builder/trace_index.hpp"
 #include "scenarios/explain/events/words.hpp"
 #include "scenarios/report/markdown/markdown.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -66,11 +67,7 @@ std::string without_line_numbers(std::string text) {
 }
 
 std::size_t word_count(std::string_view text) {
-    const auto is_space = [](char c) { return c == ' ' || c == '\n' || c == '\t'; };
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < text.size(); ++i)
-        if (!is_space(text[i]) && (i == 0 || is_space(text[i - 1]))) ++count;
-    return count;
+    return parts_between(text, " \n\t").size();
 }
 
 const kv::Sentence* sentence_of_cause(const RecordedRun& run) {

@@ -11,6 +11,7 @@
 #include "scenarios/report/result/run_report.hpp"
 #include "scenarios/report/saved/files.hpp"
 #include "scenarios/verdict/findings/findings.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -107,12 +108,9 @@ std::string report_json(const ReplayReport& report) {
     constexpr int one_line = -1;
     constexpr bool only_ascii = true;
     // Malformed UTF-8 is replaced, because dump() would otherwise throw.
-    std::string text = json.dump(one_line, ' ', only_ascii, OrderedJson::error_handler_t::replace);
+    const auto text = json.dump(one_line, ' ', only_ascii, OrderedJson::error_handler_t::replace);
     // Without this, "</script>" in a string would end the element that holds the JSON.
-    for (std::size_t bracket = text.find('<'); bracket != std::string::npos;
-         bracket = text.find('<', bracket))
-        text.replace(bracket, 1, "\\u003c");
-    return text;
+    return replace_all(text, "<", "\\u003c");
 }
 
 }  // namespace whitewater::scenarios

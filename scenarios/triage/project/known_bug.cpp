@@ -20,17 +20,6 @@ namespace {
 const std::vector<std::string_view> field_names = {
     "Bug", "IDs", "Needs", "Later", "Rate", "Issue", "Cause", "Control", "Found by", "Run with"};
 
-// Returns the nonempty parts of the text between any of the separators.
-std::vector<std::string_view> parts_between(std::string_view text, const char* separators) {
-    std::vector<std::string_view> parts;
-    while (!text.empty()) {
-        const std::string_view part = text.substr(0, text.find_first_of(separators));
-        if (!part.empty()) parts.push_back(part);
-        text.remove_prefix(std::min(part.size() + 1, text.size()));
-    }
-    return parts;
-}
-
 std::string with_single_spaces(std::string_view text) {
     return fmt::to_string(fmt::join(parts_between(text, " \t\r"), " "));
 }

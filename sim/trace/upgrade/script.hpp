@@ -34,7 +34,6 @@ void upgrade_findings(Trace& trace);
 // REQUIRES: the schema has no key above 34.
 void upgrade_script_schema(Schema& schema);
 
-std::vector<std::string_view> split_at_spaces(std::string_view text);
 // Parses "-5ms" as microseconds, "0.25%" as parts per million, and "#3" as 3. A negative amount is
 // in two's complement. Returns nullopt for any other word.
 std::optional<std::uint64_t> amount_in(std::string_view word);

@@ -71,7 +71,7 @@ NodeSet clients_of_load(const WordViews& words) {
 // from its text. Newer traces store those, but old ones have only the text.
 void upgrade_step_or_request(Record& event, std::string_view text, DetailList& details) {
     if (event.kind != step_event && event.kind != requested_event) return;
-    const WordViews words = split_at_spaces(text);
+    const WordViews words = parts_between(text, " ");
     if (words.empty()) return;
     if (event.kind == requested_event) {
         const bool is_learner = text.contains(" as learner");
@@ -203,16 +203,6 @@ class FaultTextParser {
 
 }  // namespace
 
-std::vector<std::string_view> split_at_spaces(std::string_view text) {
-    std::vector<std::string_view> words;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find(' '), text.size());
-        if (end > 0) words.push_back(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
-    return words;
-}
-
 // Reads "#2" as 2, "1.5ms" as 1,500 microseconds, and "20%" as 200,000 ppm. It moves the decimal
 // point in the text, which avoids floating point. A negative amount wraps around.
 std::optional<std::uint64_t> amount_in(std::string_view word) {
@@ -242,7 +232,7 @@ std::uint8_t fault_with_verb(std::string_view verb) {
 void upgrade_fault(Record& event, std::string_view text, const Schema& schema,
                    DetailList& details) {
     if (event.kind != Kind::fault_on && event.kind != Kind::fault_off) return;
-    const std::vector<std::string_view> words = split_at_spaces(text);
+    const std::vector<std::string_view> words = parts_between(text, " ");
     if (words.empty()) return;
     FaultTextParser fault(words.front(), schema);
     for (std::size_t i = 1; i < words.size(); ++i) fault.add(words[i]);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "sim/base/text.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/upgrade/script.hpp"
 
@@ -30,7 +31,7 @@ void read_configuration(std::string_view text, DetailList& details) {
 
 NodeSet addresses_in(std::string_view text) {
     NodeSet addresses;
-    for (const std::string_view word : split_at_spaces(text))
+    for (const std::string_view word : parts_between(text, " "))
         if (const NodeId id = address_named(word).value_or(nobody); id != nobody)
             addresses.insert(id);
     return addresses;

@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "kv/linearizability/recorded/datum.hpp"
+#include "sim/base/text.hpp"
 #include "tools/importers/histories/times.hpp"
 #include "tools/importers/server_logs/lines.hpp"
 #include "tools/importers/server_logs/log_file.hpp"
@@ -268,10 +269,7 @@ void LibraryLineReader::note_fields() {
         return true;
     };
     std::string line(line_);
-    if (line.contains("raft_id: "))  // slog writes "shard: 5"
-        for (std::size_t colon = line.find(": "); colon != std::string::npos;
-             colon = line.find(": ", colon))
-            line.replace(colon, 2, "=");
+    if (line.contains("raft_id: ")) line = replace_all(line, ": ", "=");  // slog writes "shard: 5"
     LineRecordReader{.renamings = file_.options.renamings,
                      .take = take_fields,
                      .damage = [] {},

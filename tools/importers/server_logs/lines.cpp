@@ -274,13 +274,7 @@ std::string plain_log_text(std::string_view line) {
         line.remove_prefix(std::min(line.find('m', color), line.size() - 1) + 1);
     }
     plain += line;
-    // A non-breaking space has two bytes. The second is only marked here, because removing one byte
-    // at a time would take quadratic time.
-    for (std::size_t space = plain.find("\u00A0"); space != std::string::npos;
-         space = plain.find("\u00A0", space))
-        plain.replace(space, 2, " \x1B");
-    std::erase(plain, '\x1B');
-    return plain;
+    return replace_all(plain, "\u00A0", " ");  // a non-breaking space
 }
 
 // Passes each record in a line of a server's log to `take`, and returns true if one was an event.

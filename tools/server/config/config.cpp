@@ -3,7 +3,6 @@
 
 #include <fmt/ranges.h>
 #include <yaml-cpp/yaml.h>
-#include <boost/algorithm/string/replace.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -36,9 +35,8 @@ std::string_view lookalike_in(std::string_view line) {
 
 class ConfigReader {
   public:
-    ConfigReader(std::string_view text, const std::string& file) : text_(text), file_(file) {
-        boost::replace_all(text_, "\r\n", "\n");
-    }
+    ConfigReader(std::string_view text, const std::string& file)
+        : text_(replace_all(text, "\r\n", "\n")), file_(file) {}
 
     Result<Config> read() {
         try {

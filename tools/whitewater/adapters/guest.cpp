@@ -7,7 +7,6 @@
 #include <cstring>
 #include <filesystem>
 #include <map>
-#include <sstream>
 #include <utility>
 
 #include "scenarios/adapters/child.hpp"
@@ -20,6 +19,7 @@
 #include "scenarios/verdict/tally.hpp"
 #include "scenarios/workers/pool.hpp"
 #include "sim/base/hash.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/support/files.hpp"
 #include "tools/whitewater/support/output/print.hpp"
 
@@ -89,9 +89,8 @@ std::string version_to_save(const LibraryManifest& manifest, const BuildRequest&
 std::vector<std::filesystem::path> files_named_by(const std::string& command,
                                                   const std::filesystem::path& directory) {
     std::vector<std::filesystem::path> files;
-    std::istringstream words(command);
     std::error_code none;
-    for (std::string word; words >> word;)
+    for (const std::string_view word : parts_between(command))
         if (std::filesystem::is_regular_file(directory / word, none))
             files.push_back((directory / word).lexically_normal());
     return files;

@@ -379,13 +379,9 @@ void add_adapter_entries(Glossary& entries) {
 // Returns the entries of page_of_terms(). A term such as "exemption" gets each entry of that
 // kind in `others` under "See also".
 Glossary entries_of_terms(const Glossary& others) {
-    constexpr std::string_view line_break = "<br>";
     Glossary terms;
     for (const auto& [words, cells] : table_in(page_of_terms(), "|Term|Meaning|")) {
-        GlossaryEntry entry{"", "a term", cells[1]};
-        std::size_t position = 0;
-        while ((position = entry.meaning.find(line_break)) != std::string::npos)
-            entry.meaning.replace(position, line_break.size(), "\n\n  ");
+        GlossaryEntry entry{"", "a term", replace_all(cells[1], "<br>", "\n\n  ")};
         for (const GlossaryEntry& other : others)
             if (other.kind == "a " + words.at(0) || other.kind == "an " + words[0])
                 entry.related.push_back(other.word);
@@ -407,8 +403,7 @@ void add_roles_and_messages(Glossary& entries) {
 std::string normalized_word(std::string word) {
     for (char& letter : word) {
         const bool is_separator = letter == ' ' || letter == '-' || letter == ':';
-        const auto small = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-        letter = is_separator ? '_' : small;
+        letter = is_separator ? '_' : in_lower_case(letter);
     }
     return word;
 }

@@ -41,9 +41,7 @@ bool exists_outside(const fs::path& path, const fs::path& top) {
 bool names_path_outside(const fs::path& file, std::string_view text, const fs::path& top) {
     static const std::set<fs::path> endings{".mod", ".toml", ".rs", ".c", ".h"};
     if (!endings.contains(file.extension())) return false;
-    while (!text.empty()) {
-        const std::string_view word = text.substr(0, text.find_first_of(" \t\r\n\"'`"));
-        text.remove_prefix(std::min(word.size() + 1, text.size()));
+    for (const std::string_view word : parts_between(text, " \t\r\n\"'`")) {
         // Slashes alone are a division, or begin a comment.
         const bool is_absolute =
             word.starts_with('/') && word.find_first_not_of('/') != std::string_view::npos;

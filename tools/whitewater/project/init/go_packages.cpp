@@ -2,9 +2,7 @@
 #include "tools/whitewater/project/init/go_packages.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
-#include <sstream>
 #include <tuple>
 #include <vector>
 
@@ -53,8 +51,7 @@ std::set<std::string> imports_in_go(const std::string& code) {
 // Returns true for code that holds elections. An application may name the role of a candidate, too,
 // but it doesn't handle votes.
 bool holds_elections(std::string code) {
-    for (char& letter : code)
-        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    code = in_lower_case(code);
     return has_any(code, {"candidate"}) && has_any(code, {"follower", "term++"}) &&
            has_any(code, {".votedfor", ".votes", ") becomecandidate("});
 }
@@ -93,12 +90,10 @@ std::set<std::string> transitive_imports(const GoPackages& packages, const std::
 }  // namespace
 
 std::string go_module() {
-    std::istringstream lines(source_text("go.mod"));
-    for (std::string line; std::getline(lines, line);) {
-        std::erase(line, '"');
-        std::istringstream words(line.substr(0, line.find("//")));
-        std::string keyword, path;
-        if (words >> keyword >> path && keyword == "module") return path;
+    const std::string text = replace_all(source_text("go.mod"), "\"", "");
+    for (const std::string_view line : lines_of(text)) {
+        const auto words = parts_between(line.substr(0, line.find("//")));
+        if (words.size() > 1 && words[0] == "module") return std::string(words[1]);
     }
     return "";
 }

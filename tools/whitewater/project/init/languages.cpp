@@ -129,10 +129,7 @@ Result<std::string> changed_copy(const fs::path& source, const TextPairs& change
     const Result<Bytes> bytes = read_file(installed_folder("guests") / source);
     if (!bytes) return bytes.errors();
     std::string text(as_text(ByteView(bytes.value())));
-    for (const auto& [old, with] : changes)
-        for (auto position = text.find(old); position != std::string::npos;
-             position = text.find(old, position + with.size()))
-            text.replace(position, old.size(), with);
+    for (const auto& [old, with] : changes) text = replace_all(text, old, with);
     return text;
 }
 

@@ -9,6 +9,7 @@
 #include "scenarios/report/markdown/common_name.hpp"
 #include "scenarios/run/missing_features.hpp"
 #include "scenarios/triage/project/kept_failure.hpp"
+#include "sim/base/text.hpp"
 #include "tools/whitewater/campaign/options/saved_verdict.hpp"
 #include "tools/whitewater/project/keep/describe_bug.hpp"
 #include "tools/whitewater/support/files.hpp"
@@ -58,10 +59,8 @@ KeptCopy copy_of(const KeptExample& example, const std::vector<KeptFailure>& kep
 // Returns the text as a TOML string. JSON's escapes work, as long as characters beyond ASCII stay
 // unescaped. Only DEL needs an escape that JSON doesn't add.
 std::string toml_text(const std::string& text) {
-    std::string toml;
-    for (const char c : Json(text).dump(-1, ' ', false, Json::error_handler_t::replace))
-        toml += c == '\x7F' ? "\\u007F" : std::string(1, c);
-    return toml;
+    const std::string json = Json(text).dump(-1, ' ', false, Json::error_handler_t::replace);
+    return replace_all(json, "\x7F", "\\u007F");
 }
 
 // Returns the text of the project's file with one more [[known]] entry, for `folder`. It appends
