@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -43,11 +43,9 @@ Decimal read_decimal(std::string_view text, std::size_t places) {
     while (fraction.size() > places && fraction.back() == '0') fraction.pop_back();
     if (fraction.size() > places) return {0, Flaw::too_precise};
     fraction.append(places - fraction.size(), '0');
-    const std::string digits = std::string(whole) + fraction;
-    std::int64_t value = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    if (read.ec != std::errc{}) return {0, Flaw::too_large};
-    return {negative ? -value : value, Flaw::none};
+    const auto value = whole_number<std::int64_t>(std::string(whole) + fraction);
+    if (!value) return {0, Flaw::too_large};
+    return {negative ? -*value : *value, Flaw::none};
 }
 
 struct Unit {
@@ -118,10 +116,8 @@ Quantity<Ratio> read_ratio(std::string_view word) {
 
 Quantity<std::uint64_t> read_count(std::string_view word) {
     if (!is_number(word)) return {{}, fmt::format("'{}' is not a whole number", word)};
-    std::uint64_t value = 0;
-    const auto read = std::from_chars(word.data(), word.data() + word.size(), value);
-    if (read.ec != std::errc{}) return {{}, fmt::format("'{}' is too large", word)};
-    return {value, ""};
+    if (const auto value = whole_number<std::uint64_t>(word)) return {*value, ""};
+    return {{}, fmt::format("'{}' is too large", word)};
 }
 
 Quantity<std::uint64_t> read_size(std::string_view word) {

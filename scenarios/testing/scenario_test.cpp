@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <cstdlib>
 #include <filesystem>
 #include <set>
@@ -18,6 +17,7 @@
 #include "scenarios/testing/raft_under_test.hpp"
 #include "scenarios/testing/test_project.hpp"
 #include "scenarios/verdict/tally.hpp"
+#include "sim/base/text.hpp"
 
 namespace whitewater::testing {
 
@@ -77,9 +77,8 @@ std::optional<std::uint64_t> seeds_per_scenario() {
     const char* const variable = std::getenv("WHITEWATER_SEEDS");
     const std::string_view given = variable == nullptr ? "" : variable;
     if (given.empty()) return usual_seeds;
-    std::uint64_t seeds = 0;
-    const bool is_number = std::from_chars(given.begin(), given.end(), seeds).ptr == given.end();
-    return is_number && seeds >= 1 && seeds <= most_seeds ? std::optional(seeds) : std::nullopt;
+    const std::uint64_t seeds = whole_number<std::uint64_t>(given).value_or(0);
+    return seeds >= 1 && seeds <= most_seeds ? std::optional(seeds) : std::nullopt;
 }
 
 // Runs the test whose first seed is `first`.

@@ -3,8 +3,9 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
 #include <limits>
+
+#include "sim/base/text.hpp"
 
 namespace whitewater::scenarios {
 
@@ -61,10 +62,8 @@ Address read_address(std::string_view word) {
     const std::string_view digits = word.substr(1);
     if (digits.find_first_not_of("0123456789") != std::string_view::npos) return {};
     if (digits[0] == '0' && digits.size() > 1) return {};
-    std::uint32_t number = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-    if (read.ec != std::errc{}) number = std::numeric_limits<std::uint32_t>::max();
-    return {word[0], number};
+    constexpr std::uint32_t largest = std::numeric_limits<std::uint32_t>::max();
+    return {word[0], whole_number<std::uint32_t>(digits).value_or(largest)};
 }
 
 }  // namespace whitewater::scenarios

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <vector>
@@ -130,19 +129,17 @@ class BugParser {
     }
 
     Rate rate_in(const Field& field) {
-        const auto read = [](std::string_view word, std::uint64_t& number) {
-            const auto [end, error] = std::from_chars(word.begin(), word.end(), number);
-            return error == std::errc() && end == word.end();
-        };
         constexpr std::uint64_t most_runs = 1'000'000'000'000;
         const std::vector<std::string_view> words = parts_between(field.value, " ");
-        Rate rate;
-        const bool is_rate = words.size() == 3 && read(words[0], rate.runs) && words[1] == "of" &&
-                             read(words[2], rate.total) && rate.runs <= rate.total &&
-                             rate.total <= most_runs;
-        if (!words.empty() && !is_rate)
+        if (words.size() == 3 && words[1] == "of") {
+            const auto runs = whole_number<std::uint64_t>(words[0]);
+            const auto total = whole_number<std::uint64_t>(words[2]);
+            if (runs && total && *runs <= *total && *total <= most_runs)
+                return {.runs = *runs, .total = *total};
+        }
+        if (!words.empty())
             refuse(field, "write the failed runs and all runs, as in 'Rate: 12 of 3000'");
-        return rate;
+        return {};
     }
 
     const std::string& file_;
