@@ -1,7 +1,7 @@
 # The layers of Whitewater, from the bottom up, then its command line and its tests.
 #
 # A project that includes this one, with FetchContent or add_subdirectory(), builds only the targets
-# that it uses, without our tests and warnings. It needs Boost only for the program.
+# that it uses, without our tests and warnings. Only the program needs Boost and pugixml.
 cmake_minimum_required(VERSION 4.4)
 project(whitewater VERSION 0.8.0 LANGUAGES CXX)
 
@@ -89,8 +89,9 @@ target_compile_definitions(whitewater_testing PRIVATE
   WHITEWATER_VERSION="${PROJECT_VERSION}" WHITEWATER_WITHOUT_FRAMEWORKS)
 
 find_package(Boost CONFIG ${required} QUIET COMPONENTS program_options)
-if(NOT TARGET Boost::program_options)
-  message(STATUS "Leaving out the program whitewater, which needs Boost.Program_options")
+find_package(pugixml CONFIG ${required} QUIET)
+if(NOT TARGET Boost::program_options OR NOT TARGET pugixml::pugixml)
+  message(STATUS "Leaving out the program, which needs Boost.Program_options and pugixml")
   return()
 endif()
 whitewater_layer(histories FOLDER tools/importers/histories LINKS whitewater::linearizability)

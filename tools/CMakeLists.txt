@@ -8,7 +8,7 @@ target_compile_definitions(whitewater_tools PUBLIC WHITEWATER_VERSION="${PROJECT
   PRIVATE WHITEWATER_INSTALLED_DATA="${CMAKE_INSTALL_PREFIX}/share/whitewater")
 target_link_libraries(whitewater_tools
   PUBLIC whitewater::search whitewater::histories Boost::program_options
-  PRIVATE whitewater::warnings)
+  PRIVATE pugixml::pugixml whitewater::warnings)
 target_include_directories(whitewater_tools PRIVATE ${LIBDEFLATE_INCLUDE})
 whitewater_unite(whitewater_tools)
 # campaign/runs/failed_assertion.cpp replaces this function of the C library, also for shared

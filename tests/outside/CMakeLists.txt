@@ -18,7 +18,7 @@ else()
   if(CCACHE_OF_THIS_PROJECT)
     list(APPEND CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE_OF_THIS_PROJECT})
   endif()
-  foreach(package Boost GTest rapidcheck benchmark)
+  foreach(package Boost pugixml GTest rapidcheck benchmark)
     set(CMAKE_DISABLE_FIND_PACKAGE_${package} ON)
   endforeach()
 

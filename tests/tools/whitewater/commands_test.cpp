@@ -117,12 +117,18 @@ TEST(Commands, SkipLitterInAFolderOfScenarios) {
 TEST(Commands, JunitHasOnlyCharactersThatXmlAllows) {
     // U+FFFE, U+FFFF, a surrogate, control characters, and a byte that isn't UTF-8
     for (const std::string bad : {"\xEF\xBF\xBE", "\xEF\xBF\xBF", "\xED\xA0\x80", "\x01", "\x0B",
-                                  "\xFF", "<b", "]]>", "&b"}) {
+                                  "\xFF", "<b", "&b"}) {
         JunitCase test;
         test.outcome = JunitCase::Outcome::failed;
         test.name = test.type = test.message = test.details = "a" + bad;
         EXPECT_EQ(junit_text("a" + bad, {test}).find(bad), std::string::npos);
     }
+}
+
+TEST(Commands, JunitEscapesQuotesInAttributesAndTheEndOfASectionInText) {
+    const std::string text = junit_text("raft", {{.name = "say \"x\"", .details = "a[b[0]]>1"}});
+    EXPECT_TRUE(text.contains(R"(name="say &quot;x&quot;")")) << text;
+    EXPECT_TRUE(text.contains("<system-out>a[b[0]]&gt;1</system-out>")) << text;
 }
 
 TEST(Commands, RunEscapesControlCharacters) {

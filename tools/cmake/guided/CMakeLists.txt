@@ -81,7 +81,7 @@ function(whitewater_guided_program target)
   # Not whitewater::tools: bytecode hides the functions that are written in assembly, so the linker
   # would take their unit from our static libraries once more.
   target_link_libraries(${target} PRIVATE
-    whitewater::bugs Boost::program_options ${LIBDEFLATE} ${CMAKE_DL_LIBS})
+    whitewater::bugs Boost::program_options pugixml::pugixml ${LIBDEFLATE} ${CMAKE_DL_LIBS})
   target_link_options(${target} PRIVATE -flto=auto
     $<TARGET_PROPERTY:whitewater_tools,INTERFACE_LINK_OPTIONS>)
   set_target_properties(${target} PROPERTIES CXX_LINKER_LAUNCHER "prlimit;--as=6000000000:")

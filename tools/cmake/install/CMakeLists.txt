@@ -110,7 +110,9 @@ install(FILES ${doc}/whitewater.1.gz DESTINATION share/man/man1 COMPONENT data)
 # The program of the archive: the same objects, linked so that they need only the C library.
 find_library(STATIC_DEFLATE libdeflate.a)
 find_library(STATIC_PROGRAM_OPTIONS libboost_program_options.a)
-if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+find_library(STATIC_PUGIXML libpugixml.a)
+if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND STATIC_PUGIXML
+    AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_library(whitewater_portability INTERFACE)
   target_sources(whitewater_portability INTERFACE fmt_functions.cpp first_exception.cpp)
   target_compile_options(whitewater_portability INTERFACE
@@ -119,7 +121,8 @@ if(STATIC_DEFLATE AND STATIC_PROGRAM_OPTIONS AND CMAKE_CXX_COMPILER_ID STREQUAL 
   # The linker reads these before the shared libraries, which nothing needs then.
   target_link_options(whitewater_portability INTERFACE -static-libstdc++ -static-libgcc
     LINKER:--as-needed,--gc-sections
-    LINKER:--whole-archive,${STATIC_DEFLATE},${STATIC_PROGRAM_OPTIONS},--no-whole-archive)
+    LINKER:--whole-archive,${STATIC_DEFLATE},${STATIC_PROGRAM_OPTIONS},${STATIC_PUGIXML}
+    LINKER:--no-whole-archive)
 
   add_executable(whitewater_portable EXCLUDE_FROM_ALL)
   target_link_libraries(whitewater_portable PRIVATE

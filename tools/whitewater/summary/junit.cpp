@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <pugixml.hpp>
+#include <sstream>
 #include <utility>
 
 #include "scenarios/verdict/run_result.hpp"
@@ -14,42 +16,37 @@ namespace whitewater::tools {
 
 namespace {
 
-// Escapes text for an attribute or an element. XML has no way to write control characters,
-// malformed UTF-8, U+FFFE, or U+FFFF, so these get a backslash.
-std::string xml_escaped(const std::string& raw) {
-    // This handles control characters and malformed UTF-8, and the loop handles the rest.
-    const std::string text = printable_lines(raw);
-    std::string escaped;
-    for (std::string_view rest = text; !rest.empty();) {
-        const std::string_view character =
-            rest.substr(0, std::max<std::size_t>(1, character_size(rest)));
-        rest.remove_prefix(character.size());
-        const std::uint32_t code = code_point(character);
-        if (code == '&' || code == '<' || code == '>' || code == '"')
-            escaped += fmt::format("&#{};", code);
-        else if (code == 0xFFFE || code == 0xFFFF)
-            escaped += fmt::format("\\u{:04x}", code);
-        else
-            escaped += character;
-    }
-    return escaped;
+// XML has no way to write control characters, malformed UTF-8, U+FFFE, or U+FFFF, so these get a
+// backslash.
+std::string allowed_in_xml(const std::string& raw) {
+    const std::string text = replace_all(printable_lines(raw), "\xEF\xBF\xBE", "\\ufffe");
+    return replace_all(text, "\xEF\xBF\xBF", "\\uffff");
+}
+
+void add_attribute(pugi::xml_node element, const char* name, const std::string& value) {
+    element.append_attribute(name) = allowed_in_xml(value).c_str();
 }
 
 std::string time_of(Duration time) {
-    return fmt::format(R"(time="{:.3f}")", static_cast<double>(time.us) / 1e6);
+    return fmt::format("{:.3f}", static_cast<double>(time.us) / 1e6);
 }
 
-std::string content_of(const JunitCase& test) {
-    if (test.outcome == JunitCase::Outcome::failed)
-        return fmt::format(R"(<failure type="{}" message="{}">{}</failure>)",
-                           xml_escaped(test.type), xml_escaped(test.message),
-                           xml_escaped(test.details));
-    std::string text;
+void add_case(pugi::xml_node suite, const std::string& title, const JunitCase& test) {
+    pugi::xml_node element = suite.append_child("testcase");
+    add_attribute(element, "classname", title);
+    add_attribute(element, "name", test.name);
+    add_attribute(element, "time", time_of(test.time));
+    const std::string details = allowed_in_xml(test.details);
+    if (test.outcome == JunitCase::Outcome::failed) {
+        const pugi::xml_node failure = element.append_child("failure");
+        add_attribute(failure, "type", test.type);
+        add_attribute(failure, "message", test.message);
+        failure.text() = details.c_str();
+        return;
+    }
     if (test.outcome == JunitCase::Outcome::skipped)
-        text = fmt::format(R"(<skipped message="{}"/>)", xml_escaped(test.message));
-    return test.details.empty()
-               ? text
-               : text + "<system-out>" + xml_escaped(test.details) + "</system-out>";
+        add_attribute(element.append_child("skipped"), "message", test.message);
+    if (!details.empty()) element.append_child("system-out").text() = details.c_str();
 }
 
 }  // namespace
@@ -57,23 +54,24 @@ std::string content_of(const JunitCase& test) {
 // Returns a JUnit file with one suite, which has all cases and their totals. CI servers read that
 // format. `title` is the `classname` of each case.
 std::string junit_text(const std::string& title, const std::vector<JunitCase>& cases) {
-    std::string text;
+    using enum JunitCase::Outcome;
+    pugi::xml_document document;
+    pugi::xml_node suite = document.append_child("testsuites").append_child("testsuite");
     Duration time;
-    std::size_t failed = 0;
-    std::size_t skipped = 0;
     for (const JunitCase& test : cases) {
-        text += fmt::format("    <testcase classname=\"{}\" name=\"{}\" {}>{}</testcase>\n",
-                            xml_escaped(title), xml_escaped(test.name), time_of(test.time),
-                            content_of(test));
+        add_case(suite, title, test);
         time = time + test.time;
-        failed += test.outcome == JunitCase::Outcome::failed ? 1 : 0;
-        skipped += test.outcome == JunitCase::Outcome::skipped ? 1 : 0;
     }
-    return fmt::format(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
-        "  <testsuite name=\"whitewater\" tests=\"{}\" failures=\"{}\" errors=\"0\" skipped=\"{}\" "
-        "{}>\n{}  </testsuite>\n</testsuites>\n",
-        cases.size(), failed, skipped, time_of(time), text);
+    suite.append_attribute("name") = "whitewater";
+    suite.append_attribute("tests") = cases.size();
+    suite.append_attribute("failures") = std::ranges::count(cases, failed, &JunitCase::outcome);
+    suite.append_attribute("errors") = 0;
+    suite.append_attribute("skipped") = std::ranges::count(cases, skipped, &JunitCase::outcome);
+    add_attribute(suite, "time", time_of(time));
+    std::ostringstream text;
+    text << "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n";
+    document.save(text, "  ", pugi::format_indent | pugi::format_no_declaration);
+    return text.str();
 }
 
 // The test cases of a summary. Their names are the same whatever happens, so a CI server can show
