@@ -111,10 +111,6 @@ foreach(name etcd etcd_server hashicorp hashicorp_files hashicorp_mistakes libra
   whitewater_script(libraries/${name} libraries/${name} TIER ci
     COMMAND ${tests}/tools/guests/libraries/${name} ${whitewater} ${guests}/named_${name})
 endforeach()
-foreach(guest etcd hashicorp)
-  whitewater_script(guests/${guest} libraries/${guest} TIER ci
-    ${run_example} ${guest} ${guests}/${guest})
-endforeach()
 whitewater_script(guests/python guests TIER ci ${run_example} python ${guests}/python)
 
 whitewater_script(libraries/cache guests

@@ -1,4 +1,4 @@
-// The parts of the library that came or changed between versions 1.1.2 and 1.5.0.
+// The parts of the library that came or changed between versions 1.3 and 1.5.0.
 
 //go:build !raft11
 
@@ -17,8 +17,6 @@ const (
 	leaderField  = "leaderAddr"
 	defaultDepth = raft.DefaultMaxRPCsInFlight
 )
-
-var version = ww.VersionOf("github.com/hashicorp/raft")
 
 var newerOptions = []ww.Option{
 	// Whether the adapter's own log store allows gaps, as BoltDB does, or is a MonotonicLogStore,

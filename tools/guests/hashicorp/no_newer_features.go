@@ -1,12 +1,10 @@
-// Takes the place of newer_features.go before version 1.5.0. Debian 12 has 1.1.2.
+// Takes the place of newer_features.go before version 1.5.0.
 
 //go:build raft11
 
 package main
 
 import (
-	"cmp"
-
 	"github.com/hashicorp/raft"
 
 	"whitewater/sim"
@@ -22,9 +20,6 @@ var leaderField = func() string {
 	}
 	return "leaderAddr"
 }()
-
-// The Makefile builds without modules, so Go doesn't know the version.
-var version = cmp.Or(ww.VersionOf("github.com/hashicorp/raft"), "1.1.2")
 
 var (
 	newerOptions    []ww.Option

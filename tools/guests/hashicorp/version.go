@@ -4,7 +4,7 @@
 //
 //	none    from 1.7      pre_vote.go     newer_features.go
 //	raft16  1.5 and 1.6   no_pre_vote.go  newer_features.go
-//	raft11  1.1.2 to 1.4  no_pre_vote.go  no_newer_features.go
+//	raft11  1.3 and 1.4   no_pre_vote.go  no_newer_features.go
 //
 // With raft11, or the further tag saveonly, no_real_stores.go takes the place of real_stores.go.
 
@@ -18,6 +18,8 @@ import (
 	"whitewater/sim"
 	"whitewater/ww"
 )
+
+var version = ww.VersionOf("github.com/hashicorp/raft")
 
 // Status can't use the library's methods, because they take locks or ask its main goroutine.
 var (

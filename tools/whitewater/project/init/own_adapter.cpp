@@ -18,7 +18,7 @@ namespace {
 
 // Returns false for the results of a build, and for files that work only in the installation.
 bool belongs_in_copy(const fs::path& name) {
-    return name != "target" && name != "Makefile" && name != "_debian";
+    return name != "target" && name != "Makefile";
 }
 
 // Removes a "toolchain" command that calls the kit beside a shipped adapter. A copy needs none,
