@@ -134,13 +134,6 @@ var isRecorded bool
 // IsRecorded returns true if the run keeps its log lines. The build lets DPrintf print then.
 func IsRecorded() bool { return isRecorded }
 
-func atLeast0(number int) int {
-	if number < 0 {
-		return 0
-	}
-	return number
-}
-
 func exit(reason string) {
 	fmt.Fprintln(os.Stderr, reason)
 	os.Exit(2)

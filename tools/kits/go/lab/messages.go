@@ -1,5 +1,7 @@
 // Reads a solution's messages, for the checks.
 
+//go:build go1.27
+
 package lab
 
 import (
@@ -124,7 +126,7 @@ func (f *fields) integer(name string) int {
 }
 
 // number returns an integer field. It returns 0 if the field is negative or missing.
-func (f *fields) number(name string) uint64 { return uint64(atLeast0(f.integer(name))) }
+func (f *fields) number(name string) uint64 { return uint64(max(0, f.integer(name))) }
 
 func (f *fields) answer(name string) ww.Answer {
 	if field := f.ofKind(name, reflect.Bool); field.Kind() == reflect.Bool {
@@ -149,7 +151,7 @@ func (s *server) describeRequest(method string,
 	defer s.warnOf(request)
 	message.Term = request.number("Term")
 	index := func(name string) uint64 {
-		return uint64(atLeast0(request.integer(name) + s.indexShift))
+		return uint64(max(0, request.integer(name)+s.indexShift))
 	}
 	message.Kind = kindOf(method)
 	if flag := request.named("PreVote"); flag.Kind() == reflect.Bool && flag.Bool() {
@@ -170,8 +172,8 @@ func (s *server) describeRequest(method string,
 			return message, false
 		}
 		// A solution that sends its dummy entry, too, has a PrevLogIndex of -1.
-		message.PrevIndex, message.PrevTerm = uint64(atLeast0(prevIndex)), prevTerm
-		message.Index = uint64(atLeast0(prevIndex + entries.Len()))
+		message.PrevIndex, message.PrevTerm = uint64(max(0, prevIndex)), prevTerm
+		message.Index = uint64(max(0, prevIndex+entries.Len()))
 		message.LastTerm = message.PrevTerm
 		if entries.Len() > 0 {
 			last := fieldsOf(entries.Index(entries.Len() - 1).Interface())

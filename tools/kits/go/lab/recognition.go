@@ -5,6 +5,7 @@ package lab
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"sort"
 	"strings"
 	"time"
@@ -74,7 +75,7 @@ func (t *trial) recognize(named map[string]string) (layout, []string) {
 // electionTimeout returns one of the shorter timeouts, rounded up.
 func (t *trial) electionTimeout() time.Duration {
 	timeouts := append(t.timeouts, time.Second)
-	sort.Slice(timeouts, func(i, j int) bool { return timeouts[i] < timeouts[j] })
+	slices.Sort(timeouts)
 	return timeouts[len(timeouts)/8].Truncate(10*time.Millisecond) + 10*time.Millisecond
 }
 

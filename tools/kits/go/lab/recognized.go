@@ -1,8 +1,11 @@
 // Runs a solution whose fields a trial has recognized.
 
+//go:build go1.27
+
 package lab
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -26,10 +29,7 @@ func Recognize[E, P, M, Made any](Make func([]*E, int, *P, chan M) Made, result 
 	needStandIns[E, P]()
 	if result == "" {
 		named := parseWords(os.Args[2:])
-		t := &trial{wantedParts: "ABCD"}
-		if named[parts] != "" {
-			t.wantedParts = named[parts]
-		}
+		t := &trial{wantedParts: cmp.Or(named[parts], "ABCD")}
 		if !sim.Rehearse(time.Hour, func() { startTrial(t, Make); t.run() }) {
 			exit(prefix + "A trial on three servers never ended. Look for a deadlock.")
 		}
@@ -108,7 +108,7 @@ func (r *reader) status(raft any) (s Status) {
 		r.findFields(object.Type())
 	}
 	read := func(variable string) int { return r.fields[variable].number(object, s.Term) }
-	s.Term = atLeast0(read(currentTerm))
+	s.Term = max(0, read(currentTerm))
 	s.VotedFor, s.IsLeader = read(votedFor), read(role) == r.Leader
 	// A trial shows no candidate. Any other role with a vote counts as one, so "dead" doesn't.
 	s.IsCandidate = !s.IsLeader && read(role) != r.Follower && s.VotedFor >= 0
@@ -125,7 +125,7 @@ func (r *reader) status(raft any) (s Status) {
 		s.CommitIndex += s.SnapshotIndex
 	}
 	log := r.fields[logEntries].in(object)
-	s.Log = Log{atLeast0(read(logEntries) - dummies), func(position int) (int, any) {
+	s.Log = Log{max(0, read(logEntries)-dummies), func(position int) (int, any) {
 		entry := log.Index(dummies + position)
 		// The field may be private, and then reflection gives only a string, not the interface.
 		if command := r.entryCommand.in(entry).Elem(); command.Kind() == reflect.String {

@@ -1,6 +1,8 @@
 // The service that uses a solution's Raft, as in the course: it proposes commands, reads applyCh,
 // and calls Snapshot.
 
+//go:build go1.27
+
 package lab
 
 import (
@@ -158,7 +160,7 @@ func (s *server) Status() ww.Status {
 	s.disk.saveForSolution()
 	status := s.status()
 	reported := ww.Status{Role: ww.Follower, Term: uint64(status.Term),
-		CommitIndex: uint64(atLeast0(status.CommitIndex))}
+		CommitIndex: uint64(max(0, status.CommitIndex))}
 	if status.IsLeader {
 		reported.Role = ww.Leader
 	} else if status.IsCandidate {

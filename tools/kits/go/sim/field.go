@@ -26,7 +26,7 @@ func Field[T any](object any, path string) *T {
 		}
 		value = value.FieldByName(name)
 	}
-	t, wanted := value.Type(), reflect.TypeOf((*T)(nil)).Elem()
+	t, wanted := value.Type(), reflect.TypeFor[T]()
 	if !canBeReadAs(t, wanted) {
 		panic(fmt.Sprintf("sim.Field: %s of %T is a %v, not a %v", path, object, t, wanted))
 	}
@@ -41,7 +41,7 @@ func Field[T any](object any, path string) *T {
 // The path may pass pointers, but no interfaces. The returned function gives nil while one of them
 // is nil. It uses no reflection, so it is fast enough for Status.
 func FindField[Struct, T any](path string) (func(*Struct) *T, error) {
-	outer, wanted := reflect.TypeOf((*Struct)(nil)).Elem(), reflect.TypeOf((*T)(nil)).Elem()
+	outer, wanted := reflect.TypeFor[Struct](), reflect.TypeFor[T]()
 	place := fieldPlace{fieldType: outer}
 	for _, name := range strings.Split(path, ".") {
 		if !place.enter(name) {

@@ -1,5 +1,7 @@
 // Explains a server that is stuck.
 
+//go:build go1.27
+
 package sim
 
 import (
@@ -26,13 +28,10 @@ func (w *goroutineGroup) isSuspect() bool {
 }
 
 func (w *goroutineGroup) describe(waited time.Duration) string {
-	who, places := "1 goroutine", w.places
+	const mostPlaces = 4
+	who, places := "1 goroutine", w.places[:min(len(w.places), mostPlaces)]
 	if w.count > 1 {
 		who = fmt.Sprint(w.count, " goroutines")
-	}
-	const mostPlaces = 4
-	if len(places) > mostPlaces {
-		places = places[:mostPlaces]
 	}
 	who += " in " + w.state
 	if waited = waited.Round(time.Millisecond); waited > 0 {
@@ -61,9 +60,7 @@ func (d *driver) Stacks() string {
 			sorted = append(sorted, groups[key])
 		}
 		groups[key].count++
-		if since < groups[key].since {
-			groups[key].since = since
-		}
+		groups[key].since = min(groups[key].since, since)
 	})
 	sort.Slice(sorted, func(i, j int) bool {
 		a, b := sorted[i], sorted[j]

@@ -16,11 +16,13 @@
 package wwtest
 
 import (
+	"cmp"
 	"errors"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,10 +57,8 @@ func Run(t testing.TB, search Search) {
 	if search.Seeds != "" {
 		words = append(words, "--seeds="+search.Seeds)
 	}
-	words = append(words, search.Flags...)
-	words = append(words, "--")
-	words = append(words, search.Scenarios...)
-	program := either(os.Getenv("WHITEWATER"), "whitewater")
+	words = slices.Concat(words, search.Flags, []string{"--"}, search.Scenarios)
+	program := cmp.Or(os.Getenv("WHITEWATER"), "whitewater")
 	printed, err := exec.Command(program, words...).CombinedOutput()
 	if _, missing := os.Stat(filepath.Join(results, "failures")); err == nil || missing != nil {
 		os.RemoveAll(folder)
@@ -71,16 +71,9 @@ func Run(t testing.TB, search Search) {
 	t.Logf("%s", printed) // the output names each check that was skipped
 }
 
-func either(chosen, otherwise string) string {
-	if chosen != "" {
-		return chosen
-	}
-	return otherwise
-}
-
 // build compiles the adapter of a search into the file `adapter`.
 func build(search Search, adapter string) error {
-	target := either(search.Adapter, ".")
+	target := cmp.Or(search.Adapter, ".")
 	b, err := builder.Prepare([]string{target}, "")
 	if err != nil {
 		return err

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -130,25 +131,15 @@ func (b *Build) provideModule() error {
 }
 
 func (b *Build) imports(path string) bool {
-	for _, pkg := range b.Packages {
-		if pkg.ImportPath == path {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(b.Packages, func(pkg Package) bool { return pkg.ImportPath == path })
 }
 
 // hasWeakPointers returns true if a package outside of the standard library imports "weak". Go's
 // own packages don't count, because their callers can't tell when an object is collected.
 func (b *Build) hasWeakPointers() bool {
-	for _, pkg := range b.Packages {
-		for _, path := range pkg.Imports {
-			if path == "weak" && !pkg.Standard {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(b.Packages, func(pkg Package) bool {
+		return !pkg.Standard && slices.Contains(pkg.Imports, "weak")
+	})
 }
 
 func (b *Build) list(arguments ...string) (packages []Package, err error) {

@@ -81,7 +81,7 @@ func (c *Codec) coderOfField(owner reflect.Type, f reflect.StructField) *coder {
 
 // has returns true if a type, or a pointer to it, has the methods of the interface I.
 func has[I any](t reflect.Type) bool {
-	methods := reflect.TypeOf((*I)(nil)).Elem()
+	methods := reflect.TypeFor[I]()
 	return t.Implements(methods) || reflect.PointerTo(t).Implements(methods)
 }
 

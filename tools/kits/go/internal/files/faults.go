@@ -4,6 +4,7 @@ package files
 
 import (
 	"path"
+	"slices"
 
 	"whitewater/ww"
 )
@@ -53,13 +54,8 @@ func (d *Disk) faultOf(file uint64, flag ww.DiskFaults) *ww.FileFault {
 	}
 	faults := d.harness.FileFaults()
 	for i, fault := range faults {
-		if fault.Faults&flag == 0 {
-			continue
-		}
-		for _, name := range d.root.pathsOf(file) {
-			if fault.Matches(name) {
-				return &faults[i]
-			}
+		if fault.Faults&flag != 0 && slices.ContainsFunc(d.root.pathsOf(file), fault.Matches) {
+			return &faults[i]
 		}
 	}
 	return nil
@@ -110,13 +106,8 @@ func (d *Disk) countdownOf(pattern string) *countdown {
 
 // dropEndedCountdowns forgets the reads for faults that are gone, so that a new one counts from 0.
 func (d *Disk) dropEndedCountdowns() {
-	pending := d.countdowns[:0]
-	for _, count := range d.countdowns {
-		if d.readFailsOnceIn(count.pattern) {
-			pending = append(pending, count)
-		}
-	}
-	d.countdowns = pending
+	hasEnded := func(count countdown) bool { return !d.readFailsOnceIn(count.pattern) }
+	d.countdowns = slices.DeleteFunc(d.countdowns, hasEnded)
 }
 
 func (d *Disk) readFailsOnceIn(pattern string) bool {

@@ -3,9 +3,11 @@
 package files
 
 import (
+	"cmp"
 	"encoding/binary"
 	"hash/crc32"
-	"sort"
+	"maps"
+	"slices"
 	"syscall"
 )
 
@@ -53,15 +55,11 @@ func (d *Disk) statDiskAt(c Call, _ resolvedPath) (uintptr, errno) {
 
 // listing returns a folder's names in the order of their hashes, as ext4 does. Alphabetical order
 // would hide the bug of a store that forgets to sort its segments.
-func (n *inode) listing() (names []string) {
-	for name := range n.names {
-		names = append(names, name)
-	}
-	sort.Slice(names, func(i, j int) bool {
-		a, b := crc32.ChecksumIEEE([]byte(names[i])), crc32.ChecksumIEEE([]byte(names[j]))
-		return a < b || a == b && names[i] < names[j]
+func (n *inode) listing() []string {
+	hash := func(name string) uint32 { return crc32.ChecksumIEEE([]byte(name)) }
+	return slices.SortedFunc(maps.Keys(n.names), func(a, b string) int {
+		return cmp.Or(cmp.Compare(hash(a), hash(b)), cmp.Compare(a, b))
 	})
-	return names
 }
 
 // list answers getdents64. It leaves out "." and "..", as POSIX allows.

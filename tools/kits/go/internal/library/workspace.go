@@ -114,7 +114,7 @@ func writeKit() error {
 var goLine = regexp.MustCompile(`(?m)^go\s+(\S+)`)
 
 // checkGo fails if Go is older than the adapter's go.mod demands. It parses the file itself,
-// because Go 1.19 reports `go 1.25.0` as a syntax error.
+// because the go command would first try to download that version.
 func (j *job) checkGo() error {
 	text, err := os.ReadFile(filepath.Join(j.folder, "go.mod"))
 	if err != nil {

@@ -1,8 +1,11 @@
 // The descriptors of sockets, which also do the work of Go's poller: waiting, and deadlines.
 
+//go:build go1.27
+
 package tcp
 
 import (
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -48,7 +51,8 @@ func (k *socket) newDescriptor() int {
 func (d *descriptor) close(number int) {
 	d.Evict()
 	delete(d.stack.descriptors, number)
-	if d.descriptors = without(d.descriptors, d); len(d.descriptors) == 0 {
+	isClosed := func(other *descriptor) bool { return other == d }
+	if d.descriptors = slices.DeleteFunc(d.descriptors, isClosed); len(d.descriptors) == 0 {
 		d.release()
 	}
 }
@@ -114,7 +118,7 @@ func (d *descriptor) SetDeadline(mode int, nanoseconds int64) {
 	deadline := never
 	if nanoseconds != 0 {
 		now := clock()
-		deadline = now + least(time.Duration(nanoseconds), never-now)
+		deadline = now + min(time.Duration(nanoseconds), never-now)
 	}
 	for _, direction := range [...]int{reading, writing} {
 		if w := d.waiterFor(direction); mode == direction || mode == reading+writing {

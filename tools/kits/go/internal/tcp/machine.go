@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -80,19 +81,15 @@ func (machine) NameOf(text string) string {
 }
 
 // Interfaces returns the network interface with this index, or all of them for 0.
-func (m machine) Interfaces(index int) (matching []net.Interface) {
-	const works = net.FlagUp | 1<<5 // FlagRunning, which Go 1.19 lacks
+func (m machine) Interfaces(index int) []net.Interface {
+	const works = net.FlagUp | net.FlagRunning
 	devices := []net.Interface{{Index: 1, MTU: 65536, Name: "lo", Flags: works | net.FlagLoopback}}
 	if s := m.current(); s != nil {
 		devices = append(devices, net.Interface{Index: 2, MTU: 1500, Name: "eth0",
 			HardwareAddr: []byte{2, 0, 10, 0, 0, byte(s.self)}, Flags: works | net.FlagBroadcast})
 	}
-	for _, device := range devices {
-		if index == 0 || index == device.Index {
-			matching = append(matching, device)
-		}
-	}
-	return matching
+	isUnwanted := func(device net.Interface) bool { return index != 0 && index != device.Index }
+	return slices.DeleteFunc(devices, isUnwanted)
 }
 
 // Addresses returns the addresses of a network interface, or of all interfaces for nil.

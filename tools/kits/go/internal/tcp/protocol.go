@@ -1,8 +1,13 @@
 // How the two ends of a stream exchange segments.
 
+//go:build go1.27
+
 package tcp
 
-import "sort"
+import (
+	"slices"
+	"sort"
+)
 
 // probeSize is the most bytes that a retransmission repeats, because it is probably lost in a
 // partition, too. If it arrives, the peer asks for the rest.
@@ -57,7 +62,7 @@ func (t *stream) transmit(now instant) {
 			t.waitsSince = now
 		}
 		t.triedAt, t.retries = now, t.retries+1
-		t.emit(flagProbe, t.acknowledged, least(t.sent, t.acknowledged+probeSize))
+		t.emit(flagProbe, t.acknowledged, min(t.sent, t.acknowledged+probeSize))
 	}
 	if from, to := t.next, t.sendable(); from < to || t.mustSendNow || t.ackOwedSince != never {
 		t.next, t.sent = to, to
@@ -80,7 +85,7 @@ func (t *stream) emit(flags, from, to uint64) {
 	seg := t.header(flags)
 	seg.position = from
 	if from < to {
-		seg.data = t.output[from-t.acknowledged : least(to, t.written)-t.acknowledged]
+		seg.data = t.output[from-t.acknowledged : min(to, t.written)-t.acknowledged]
 		if to > t.written {
 			seg.flags |= flagFIN
 		}
@@ -121,7 +126,7 @@ func (t *stream) receive(seg *segment, now instant) {
 	}
 	t.takeAcknowledgment(seg, now)
 	if len(seg.data) > 0 || seg.has(flagFIN) {
-		t.ackOwedSince = least(t.ackOwedSince, now)
+		t.ackOwedSince = min(t.ackOwedSince, now)
 		t.takeInOrder(seg)
 	}
 	if t.isOrphan && t.input.Len() > 0 {
@@ -134,10 +139,10 @@ func (t *stream) receive(seg *segment, now instant) {
 // takeAcknowledgment drops the output that the peer has received, and notes the peer's window. If
 // the peer reports a gap, sending starts again there.
 func (t *stream) takeAcknowledgment(seg *segment, now instant) {
-	t.peerLimit, t.peerSent = greatest(t.peerLimit, seg.limit), greatest(t.peerSent, seg.sent)
+	t.peerLimit, t.peerSent = max(t.peerLimit, seg.limit), max(t.peerSent, seg.sent)
 	if seg.received > t.acknowledged {
-		t.output = t.output[least(seg.received, t.written)-t.acknowledged:]
-		t.acknowledged, t.next = seg.received, greatest(t.next, seg.received)
+		t.output = t.output[min(seg.received, t.written)-t.acknowledged:]
+		t.acknowledged, t.next = seg.received, max(t.next, seg.received)
 		t.triedAt, t.retries, t.rewoundAt = now, 0, 0
 	}
 	// Retransmit from the gap on. Each segment of the peer reports the gap until it is filled, so
@@ -155,10 +160,7 @@ func (t *stream) takeInOrder(seg *segment) {
 		kept := *seg
 		kept.data = append([]byte(nil), seg.data...)
 		isLater := func(i int) bool { return t.early[i].position > seg.position }
-		i := sort.Search(len(t.early), isLater)
-		t.early = append(t.early, kept)
-		copy(t.early[i+1:], t.early[i:])
-		t.early[i] = kept
+		t.early = slices.Insert(t.early, sort.Search(len(t.early), isLater), kept)
 		return
 	}
 	t.takeData(seg)

@@ -4,6 +4,7 @@ package tcp
 
 import (
 	"net/netip"
+	"slices"
 	"syscall"
 )
 
@@ -59,16 +60,13 @@ func overlap(a, b netip.AddrPort) bool {
 
 // freePort returns the next unused ephemeral port, or 0 if all are in use.
 func (s *Stack) freePort() uint16 {
+	hasLastPort := func(k *socket) bool { return k.local.Port() == s.lastPort }
 	for tried := lowestPort; tried <= highestPort; tried++ {
 		s.lastPort++
 		if s.lastPort > highestPort {
 			s.lastPort = lowestPort
 		}
-		isFree := true
-		for _, k := range s.bound {
-			isFree = isFree && k.local.Port() != s.lastPort
-		}
-		if isFree {
+		if !slices.ContainsFunc(s.bound, hasLastPort) {
 			return s.lastPort
 		}
 	}
@@ -146,7 +144,7 @@ func (k *socket) connect(remote netip.AddrPort) errno {
 
 // release frees the socket's port and closes its streams, after its last descriptor was closed.
 func (k *socket) release() {
-	k.stack.bound = without(k.stack.bound, k)
+	k.stack.bound = slices.DeleteFunc(k.stack.bound, func(other *socket) bool { return other == k })
 	if k.stream != nil {
 		k.stream.abandon()
 	}

@@ -1,3 +1,5 @@
+//go:build go1.27
+
 // Package tcp gives a simulated server the TCP sockets of Linux. It answers their system calls, so
 // Go's own package net runs above it, with its types and errors. Streams travel as Whitewater's
 // messages, which may be lost, delayed, duplicated, and reordered.
@@ -79,7 +81,7 @@ func (s *Stack) Flush() {
 			s.send(l.peer, message, func() string { return describe(message) })
 		}
 		for _, conn := range l.streams {
-			next = least(next, least(conn.nextSegment(), conn.expiry()))
+			next = min(next, conn.nextSegment(), conn.expiry())
 		}
 	}
 	s.setAlarm(next, now)
@@ -172,27 +174,4 @@ func (s *Stack) expire() {
 			}
 		}
 	}
-}
-
-func least[T ~int | ~int64 | ~uint64](a, b T) T {
-	if a < b {
-		return a
-	}
-	return b
-}
-
-func greatest[T ~int64 | ~uint64](a, b T) T {
-	if a > b {
-		return a
-	}
-	return b
-}
-
-func without[T comparable](list []T, unwanted T) (rest []T) {
-	for _, member := range list {
-		if member != unwanted {
-			rest = append(rest, member)
-		}
-	}
-	return rest
 }

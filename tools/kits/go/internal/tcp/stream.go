@@ -1,5 +1,7 @@
 // One end of a connection, as its server sees it.
 
+//go:build go1.27
+
 package tcp
 
 import (
@@ -97,7 +99,7 @@ func (t *stream) write(data []byte) (int, errno) {
 	case !t.isWritable():
 		return 0, syscall.EAGAIN
 	}
-	count := least(len(data), sendBuffer-len(t.output))
+	count := min(len(data), sendBuffer-len(t.output))
 	if count > 0 {
 		t.beginWaiting()
 	}

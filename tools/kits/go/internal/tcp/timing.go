@@ -1,5 +1,7 @@
 // When a stream acknowledges, retransmits, probes, and gives up.
 
+//go:build go1.27
+
 package tcp
 
 import (
@@ -26,14 +28,14 @@ const usualHeartbeat = 50 * time.Millisecond
 // SetHeartbeat adapts the delays to the interval of the server's heartbeats. With 100 ms or more,
 // the first retransmission comes after 200 ms, as on Linux.
 func (s *Stack) SetHeartbeat(interval time.Duration) {
-	s.heartbeat = greatest(5*time.Millisecond, least(interval, 100*time.Millisecond))
+	s.heartbeat = max(5*time.Millisecond, min(interval, 100*time.Millisecond))
 }
 
 // retryDelay returns the retransmission timeout, which doubles only once. Linux doubles it up to
 // two minutes, so after a partition of 30 s, it may be silent for 20 s more. That would look like a
 // cluster that doesn't recover.
 func (t *stream) retryDelay() time.Duration {
-	return 2 * t.stack.heartbeat << least(t.retries, 1)
+	return 2 * t.stack.heartbeat << min(t.retries, 1)
 }
 
 // nextSegment returns when the stream must send, even if no other stream does.
@@ -44,7 +46,7 @@ func (t *stream) nextSegment() instant {
 	case t.mustSendNow || t.next < t.sendable():
 		return atOnce
 	}
-	return least(t.nextAcknowledgment(), t.nextProbe())
+	return min(t.nextAcknowledgment(), t.nextProbe())
 }
 
 // nextAcknowledgment returns when a delayed ACK must leave. The delay is a little longer than a
@@ -78,7 +80,7 @@ func (t *stream) nextProbe() instant {
 
 // expiry returns when the stream times out, unless it hears from its peer.
 func (t *stream) expiry() instant {
-	switch settings, since := &t.options, greatest(t.heardAt, t.waitsSince); {
+	switch settings, since := &t.options, max(t.heardAt, t.waitsSince); {
 	case t.phase == ended:
 	case t.isWaiting() && settings.userTimeout > 0:
 		return since + settings.userTimeout
@@ -90,7 +92,7 @@ func (t *stream) expiry() instant {
 		return since + dataTimeout
 	case !settings.keepsAlive || t.triedAt <= t.heardAt: // no probe is unanswered
 	case settings.userTimeout > 0:
-		return greatest(t.heardAt+settings.userTimeout, since+settings.interval)
+		return max(t.heardAt+settings.userTimeout, since+settings.interval)
 	default:
 		return since + settings.interval*time.Duration(settings.probeCount)
 	}
