@@ -15,7 +15,9 @@ import java.util.Map;
  *
  * <p>Our call is no longer than the instruction that it replaces, so no offset moves, and the rest
  * of the class needs no understanding. That is why the kit has no library for bytecode, which would
- * refuse the classes of a later Java. Sections refer to the specification of the JVM.
+ * refuse the classes of a later Java. With java.lang.classfile, the JVM would start more slowly,
+ * and a project for Java 17 couldn't compile the kit. Sections refer to the specification of the
+ * JVM.
  */
 final class ClassFile {
   /** Stands for the last instruction of each constructor. Its target gets the new object. */
