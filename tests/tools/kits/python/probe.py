@@ -161,7 +161,7 @@ async def tell_date(server):
     print(logging.makeLogRecord({}).relativeCreated // 1000)
     time.time = lambda: 2e9  # date.today() gets past it, too
     print(datetime.date.today(), datetime.datetime.today().year, time.asctime()[-4:],
-          time.gmtime(os.times().elapsed).tm_year, hasattr(uuid, "uuid6") and uuid.uuid6().version)
+          time.gmtime(os.times().elapsed).tm_year, uuid.uuid6().version)
 
 
 async def describe_thread(server):

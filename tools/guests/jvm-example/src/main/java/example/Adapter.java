@@ -85,21 +85,20 @@ public final class Adapter implements Server, Node.Ports {
   /** Tells the checks what a message promises, so that they can compare that with the disk. */
   private static Message message(Rpc rpc, byte[] data) {
     long term = rpc.term();
-    if (rpc instanceof Rpc.Vote vote) {
-      return new Message(Kind.REQUEST_VOTE, term, data).last(vote.lastIndex(), vote.lastTerm());
-    }
-    if (rpc instanceof Rpc.VoteReply reply) {
-      return new Message(Kind.REQUEST_VOTE_REPLY, term, data).accepted(reply.granted());
-    }
-    if (rpc instanceof Rpc.Append append) {
-      return new Message(Kind.APPEND_ENTRIES, term, data)
-          .previous(append.prevIndex(), append.prevTerm())
-          .index(append.prevIndex() + append.items().size())
-          .commitIndex(append.commit());
-    }
-    var reply = (Rpc.AppendReply) rpc;
-    return new Message(Kind.APPEND_ENTRIES_REPLY, term, data)
-        .accepted(reply.success())
-        .index(reply.index());
+    return switch (rpc) {
+      case Rpc.Vote vote ->
+          new Message(Kind.REQUEST_VOTE, term, data).last(vote.lastIndex(), vote.lastTerm());
+      case Rpc.VoteReply reply ->
+          new Message(Kind.REQUEST_VOTE_REPLY, term, data).accepted(reply.granted());
+      case Rpc.Append append ->
+          new Message(Kind.APPEND_ENTRIES, term, data)
+              .previous(append.prevIndex(), append.prevTerm())
+              .index(append.prevIndex() + append.items().size())
+              .commitIndex(append.commit());
+      case Rpc.AppendReply reply ->
+          new Message(Kind.APPEND_ENTRIES_REPLY, term, data)
+              .accepted(reply.success())
+              .index(reply.index());
+    };
   }
 }

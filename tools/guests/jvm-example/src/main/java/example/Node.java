@@ -84,14 +84,12 @@ final class Node {
       }
       enterTerm(rpc.term(), State.FOLLOWER, 0);
     }
-    if (rpc instanceof Rpc.Vote request) {
-      ports.send(from, new Rpc.VoteReply(term, vote(from, request)));
-    } else if (rpc instanceof Rpc.Append request) {
-      ports.send(from, append(from, request));
-    } else if (rpc instanceof Rpc.VoteReply reply && reply.term() == term && reply.granted()) {
-      countVote(from);
-    } else if (rpc instanceof Rpc.AppendReply reply && reply.term() == term) {
-      track(from, reply);
+    switch (rpc) {
+      case Rpc.Vote request -> ports.send(from, new Rpc.VoteReply(term, vote(from, request)));
+      case Rpc.Append request -> ports.send(from, append(from, request));
+      case Rpc.VoteReply reply when reply.term() == term && reply.granted() -> countVote(from);
+      case Rpc.AppendReply reply when reply.term() == term -> track(from, reply);
+      default -> {}
     }
   }
 

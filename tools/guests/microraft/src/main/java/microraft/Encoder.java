@@ -17,13 +17,12 @@ final class Encoder {
 
   /** Converts an entry of the library to one of Whitewater. */
   static Entry stored(LogEntry entry) {
-    if (entry.getOperation() instanceof byte[] command) {
-      return Entry.command(entry.getTerm(), command);
-    }
-    if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
-      return Entry.configuration(entry.getTerm(), new Encoder().change(change).finish());
-    }
-    return Entry.noop(entry.getTerm());
+    return switch (entry.getOperation()) {
+      case byte[] command -> Entry.command(entry.getTerm(), command);
+      case UpdateRaftGroupMembersOp change ->
+          Entry.configuration(entry.getTerm(), new Encoder().change(change).finish());
+      case null, default -> Entry.noop(entry.getTerm());
+    };
   }
 
   Encoder number(long value) {

@@ -42,26 +42,18 @@ record Sender(Host host) implements Transport {
   }
 
   private static Message encode(RaftMessage message) {
-    if (message instanceof AppendEntriesRequest request) {
-      return append(request);
-    } else if (message instanceof AppendEntriesSuccessResponse reply) {
-      return success(reply);
-    } else if (message instanceof AppendEntriesFailureResponse reply) {
-      return failure(reply);
-    } else if (message instanceof InstallSnapshotRequest request) {
-      return snapshot(request);
-    } else if (message instanceof InstallSnapshotResponse reply) {
-      return chunkRequest(reply);
-    } else if (message instanceof PreVoteRequest request) {
-      return preVote(request);
-    } else if (message instanceof PreVoteResponse reply) {
-      return preVoteReply(reply);
-    } else if (message instanceof VoteRequest request) {
-      return vote(request);
-    } else if (message instanceof VoteResponse reply) {
-      return voteReply(reply);
-    }
-    return trigger((TriggerLeaderElectionRequest) message);
+    return switch (message) {
+      case AppendEntriesRequest request -> append(request);
+      case AppendEntriesSuccessResponse reply -> success(reply);
+      case AppendEntriesFailureResponse reply -> failure(reply);
+      case InstallSnapshotRequest request -> snapshot(request);
+      case InstallSnapshotResponse reply -> chunkRequest(reply);
+      case PreVoteRequest request -> preVote(request);
+      case PreVoteResponse reply -> preVoteReply(reply);
+      case VoteRequest request -> vote(request);
+      case VoteResponse reply -> voteReply(reply);
+      default -> trigger((TriggerLeaderElectionRequest) message);
+    };
   }
 
   private static Encoder header(Type type, RaftMessage message) {
