@@ -21,7 +21,7 @@
     <dependency>
       <groupId>commons-logging</groupId>
       <artifactId>commons-logging</artifactId>
-      <version>1.2</version>
+      <version>1.4.0</version>
     </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
